@@ -74,8 +74,8 @@ export async function measureSessions(stage: Stage, sizes: SessionsSizes, outcom
     const list = page.waitForEvent('requestfinished', isList);
     rowsMs.push(await clickToPaint(page, page.locator(LINK).first(), ROW));
     bytes = Math.max(bytes, (await (await list).sizes()).responseBodySize);
-    const heading = page.locator(`${LARGEST_GROUP} [aria-expanded=false]`);
-    groupMs.push(await clickToPaint(page, heading, `${LARGEST_GROUP} > :nth-child(${OPENED_ROWS})`));
+    const rest = page.locator(LARGEST_GROUP).getByText(/^\d+ more$/);
+    groupMs.push(await clickToPaint(page, rest, `${LARGEST_GROUP} > :nth-child(${OPENED_ROWS})`));
     await page.close();
   }
   addTime('click to first rows, first visit once the network is idle', rowsMs.slice(0, 1));

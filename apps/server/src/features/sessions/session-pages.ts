@@ -31,6 +31,8 @@ export interface SessionPagesDeps {
   /** Returns the known role of each session by alias, without waiting for a search. */
   readonly roles: () => ReadonlyMap<string, SessionRole>;
   readonly nameOf: (member: number) => string;
+  /** Whether a member has served without a break since a time. Otherwise its sessions may have moved. */
+  readonly hasServedSince?: (member: number, atMs: number) => boolean;
   readonly wallMs: () => number;
 }
 
@@ -41,7 +43,7 @@ const retentionMsOf = ({ pauseMs }: SessionReading): number => Math.round(pauseM
 /** Filters, groups, sorts and pages the session list. Keeps the last reading, so that paging does not ask the members. */
 export class SessionPages {
   readonly #deps: SessionPagesDeps;
-  readonly #members = { askedAtMs: Number.NEGATIVE_INFINITY, names: new Map<string, string>() };
+  readonly #members = { askedAtMs: Number.NEGATIVE_INFINITY, readAtMs: 0, ids: new Map<string, number>() };
   #latest: SessionReading | null = null;
   #lastKnown: SessionReading | null = null;
   /** The last reading that was asked for without any rows, to prepare for a visit. */
@@ -83,21 +85,26 @@ export class SessionPages {
 
   /** Returns the name of each session's member by alias, from a recent reading. It renews that in the background. */
   members(): ReadonlyMap<string, string> {
-    const { nameOf, wallMs } = this.#deps;
+    const { nameOf, hasServedSince, wallMs } = this.#deps;
     const nowMs = wallMs();
     if (Math.abs(nowMs - this.#members.askedAtMs) >= MEMBERS_MS) {
       this.#members.askedAtMs = nowMs;
       this.#reading({ maxAgeMs: Math.max(MEMBERS_MS, this.#latest?.pauseMs ?? 0) }).then(
         (reading) => {
-          const { sessions } = reading.list(false);
-          this.#members.names = new Map(
-            sessions.flatMap(({ alias, member }) => (member === null ? [] : [[alias, nameOf(member)]])),
+          const { sessions, readAtMs } = reading.list(false);
+          this.#members.readAtMs = readAtMs;
+          this.#members.ids = new Map(
+            sessions.flatMap(({ alias, member }) => (member === null ? [] : [[alias, member]])),
           );
         },
         () => undefined,
       );
     }
-    return this.#members.names;
+    const { ids, readAtMs } = this.#members;
+    const moved = new Set(
+      [...new Set(ids.values())].filter((id) => hasServedSince?.(id, readAtMs) === false),
+    );
+    return new Map([...ids].flatMap(([alias, id]) => (moved.has(id) ? [] : [[alias, nameOf(id)]])));
   }
 
   async #reading(body: SessionPageBody): Promise<SessionReading> {

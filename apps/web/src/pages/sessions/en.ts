@@ -79,6 +79,11 @@ export const en = {
   'ended.held': ({ n }) => `owned ${plural(n, 'ephemeral znode', 'ephemeral znodes')}`,
   'ended.back': 'client reconnected with a new session',
   gone: ({ alias }) => `${alias} no longer exists: it was closed or has expired.`,
+  'gone.deleted': ({ n }) => `${plural(n, 'ephemeral znode was', 'ephemeral znodes were')} deleted with it`,
+  'gone.lastOwned': ({ n }) =>
+    `The ${plural(n, 'ephemeral znode', 'ephemeral znodes')} that it last owned ${Number(n) === 1 ? 'was' : 'were'} deleted`,
+  changed: ({ n }) =>
+    `It now owns ${plural(n, 'ephemeral znode', 'ephemeral znodes')}. Click Refresh to update the lists below.`,
   notListed: ({ alias }) => `${alias} is not listed. The list is incomplete, so the session may still exist.`,
   detail: 'Impact if this session ends',
   detailCaption: 'if this session ends',

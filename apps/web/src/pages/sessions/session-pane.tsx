@@ -1,5 +1,6 @@
-import type { BlastRadius, Fault } from '@vivarium/contract';
+import type { BlastRadius, EndedSession, Fault, SessionPage, SessionView } from '@vivarium/contract';
 import { RefreshCw } from 'lucide-react';
+import { useState } from 'react';
 import type { ProductSessionRole } from '../../shared/applications/session-roles.ts';
 import { BlockedLink, UnansweredCommands } from '../../shared/four-letter/unanswered-commands.tsx';
 import { formatCount, formatTime, formatTimestamp } from '../../shared/i18n/format.ts';
@@ -12,13 +13,18 @@ import { Button, IconButton } from '../../shared/ui/button.tsx';
 import { copyText } from '../../shared/ui/copy.ts';
 import { Fact, Facts } from '../../shared/ui/facts.tsx';
 import { FaultNote } from '../../shared/ui/fault-note.tsx';
+import { PathLink } from '../../shared/ui/links.tsx';
 import { Details } from '../../shared/ui/list-page.tsx';
 import { BlastLists } from './blast-lists.tsx';
 import { useSessionTexts } from './en.ts';
 import css from './sessions.module.css';
 
+const PATHS_MAX = 100;
+
 export interface SessionPaneProps {
   readonly alias: string;
+  /** The polled list, which was asked for this session; undefined while it loads. */
+  readonly list: SessionPage | undefined;
   /** Name of the client; null if nothing is known about it. */
   readonly name: string | null;
   /** The client's role in a recognised product such as Kafka, for example "broker 3". */
@@ -37,25 +43,36 @@ export interface SessionPaneProps {
 
 /** Details of a session and the effects of closing it. */
 export function SessionPane(props: SessionPaneProps) {
-  const { alias, name, role, blast, fault, isEndProven, hasLink, onClose, onAgain, onBack } = props;
+  const { alias, list, name, role, blast, fault, isEndProven, hasLink, onClose, onAgain, onBack } = props;
   const id = useSessionId()(alias);
   const t = useSessionTexts();
   const hasNoLeader = useStream(isLeaderless);
+  const listed = list?.named.find((each) => each.alias === alias);
+  const ended = list?.ended?.sessions.find((each) => each.alias === alias);
+  // A list that has never had the session may be older than it.
+  const [lastListed, setLastListed] = useState(listed);
+  if (listed !== undefined && listed !== lastListed) setLastListed(listed);
+  const hasLeftList = list !== undefined && listed === undefined && lastListed !== undefined;
+  const isMissing = hasLeftList || ended !== undefined || fault?.code === 'NO_SUCH_SESSION';
+  const count = listed?.ephemeralCount ?? null;
+  const hasChanged = count !== null && count !== (blast?.session.ephemeralCount ?? count);
   return (
     <Details
       title={name ?? id}
-      caption={t('detailCaption')}
+      caption={isMissing ? undefined : t('detailCaption')}
       label={t('detail')}
       testId="blast"
       onClose={onBack}
       end={<IconButton icon={RefreshCw} label={t('again')} variant="quiet" onClick={onAgain} />}
     >
-      {fault === null ? null : fault.code === 'NO_SUCH_SESSION' ? (
-        <p className="note">{t(isEndProven && !hasNoLeader ? 'gone' : 'notListed', { alias: id })}</p>
-      ) : (
-        <FaultNote fault={fault} />
-      )}
-      {blast === undefined ? (
+      {isMissing ? null : <FaultNote fault={fault} />}
+      {isMissing ? (
+        ended !== undefined || (isEndProven && !hasNoLeader) ? (
+          <Ended id={id} ended={ended} last={lastListed} blast={blast} />
+        ) : (
+          <p className="note">{t('notListed', { alias: id })}</p>
+        )
+      ) : blast === undefined ? (
         fault === null && <p className="note">{t('asking')}</p>
       ) : (
         <>
@@ -64,7 +81,14 @@ export function SessionPane(props: SessionPaneProps) {
               <strong>{role.impact}</strong>
             </p>
           )}
-          <SessionFacts blast={blast} />
+          <SessionFacts
+            session={listed === undefined ? blast.session : { ...listed, id: blast.session.id }}
+          />
+          {hasChanged ? (
+            <p className="note" role="status">
+              {t('changed', { n: count })}
+            </p>
+          ) : null}
           <BlastLists blast={blast} />
           <UnansweredCommands blind={blast.blind} isBrief />
           <div className={`row ${css.tools}`}>
@@ -78,7 +102,45 @@ export function SessionPane(props: SessionPaneProps) {
   );
 }
 
-function SessionFacts({ blast: { session } }: { readonly blast: BlastRadius }) {
+interface EndedProps extends Pick<SessionPaneProps, 'blast'> {
+  readonly id: string;
+  /** The tap's record of the end. */
+  readonly ended: EndedSession | undefined;
+  /** The session as the list last had it. */
+  readonly last: SessionView | undefined;
+}
+
+/** Says that a session has ended, and which ephemeral znodes went with it. */
+function Ended({ id, ended, last, blast }: EndedProps) {
+  const t = useSessionTexts();
+  const n = ended?.ephemeralCount ?? last?.ephemeralCount ?? blast?.session.ephemeralCount ?? 0;
+  const known = blast?.session.ephemeralCount === n ? blast.vanishing.map(({ path }) => path) : [];
+  const paths = (ended?.paths ?? known).slice(0, PATHS_MAX);
+  return (
+    <>
+      <p className="note" role="status">
+        {t('gone', { alias: id })}
+      </p>
+      {n === 0 ? null : (
+        <section className={css.part}>
+          <h3>{t(ended === undefined ? 'gone.lastOwned' : 'gone.deleted', { n })}</h3>
+          <ul>
+            {paths.map((path) => (
+              <li key={path} className="row">
+                <PathLink path={path} />
+              </li>
+            ))}
+            {paths.length > 0 && n > paths.length ? (
+              <li className="soft">{t('more', { n: n - paths.length })}</li>
+            ) : null}
+          </ul>
+        </section>
+      )}
+    </>
+  );
+}
+
+function SessionFacts({ session }: { readonly session: SessionView }) {
   const t = useSessionTexts();
   const nameOfMember = useMemberName();
   const name = session.member === null ? null : nameOfMember(session.member);

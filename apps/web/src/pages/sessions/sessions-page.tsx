@@ -60,7 +60,6 @@ export function SessionsPage() {
   // If some member did not answer, an empty list does not prove that there are no sessions.
   const isUnreported = list?.counts.all === 0 && list.blind.length > 0;
   const chosen = list?.named.find(({ alias }) => alias === search.id);
-  const chosenName = chosen === undefined ? null : clientName(chosen, roles.get(chosen.alias));
   const hasLink = list?.blind.some(isBlocked) === true;
   const choose = (id: string) => go({ id: id === search.id ? undefined : id }, false);
   const back = () => go({ id: undefined }, false);
@@ -140,8 +139,10 @@ export function SessionsPage() {
           list !== undefined && <Summary list={list} roles={roles} onChoose={choose} onSearch={type} />
         ) : (
           <SessionPane
+            key={search.id}
             alias={search.id}
-            name={chosenName?.text ?? null}
+            list={sessions.isPrevious ? undefined : list}
+            name={(chosen && clientName(chosen, roles.get(chosen.alias))?.text) ?? null}
             role={chosen === undefined ? undefined : roles.get(chosen.alias)}
             blast={blast.data}
             isEndProven={provesEnd(list)}

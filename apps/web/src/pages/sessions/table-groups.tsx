@@ -12,10 +12,11 @@ import css from './session-table.module.css';
 /** Number of rows that a group draws at first, and adds with each "Show more". */
 const PAGE_ROWS = 200;
 
-/** A group that the user has expanded or paged, and the most rows that it draws. */
+/** A group that the user has expanded, collapsed or paged, and the most rows that it draws. */
 interface OpenGroup {
   readonly key: string;
   readonly isOpen: boolean;
+  readonly isCollapsed?: boolean;
   readonly rows: number;
 }
 
@@ -26,18 +27,14 @@ export function useOpenGroups() {
   const [all, setAll] = useState<readonly OpenGroup[]>([]);
   return {
     all,
-    wanted: all.map(({ key, rows }) => ({ key, rows })),
-    /** Returns the group to its first state if `next` is null. */
-    set: (key: string, next: Omit<OpenGroup, 'key'> | null): void =>
-      setAll((current) => [
-        ...current.filter((each) => each.key !== key),
-        ...(next ? [{ key, ...next }] : []),
-      ]),
+    wanted: all.filter(({ isCollapsed }) => !isCollapsed).map(({ key, rows }) => ({ key, rows })),
+    set: (key: string, next: Omit<OpenGroup, 'key'>): void =>
+      setAll((current) => [...current.filter((each) => each.key !== key), { key, ...next }]),
   };
 }
 
 /**
- * Returns the groups of the table. The collapsed ones share `lines` rows: each shows its most important sessions and a
+ * Returns the groups of the table. Those that the user has not expanded or collapsed share `lines` rows: each shows its most important sessions and a
  * count of the rest. The `chosen` session is always drawn.
  */
 export function useTableGroups(
@@ -48,12 +45,13 @@ export function useTableGroups(
 ): RowGroup<SessionView>[] {
   const t = useSessionTexts();
   const fitting = shownOf(groups, lines ?? 0);
-  const stateOf = (key: string) =>
+  const stateOf = (key: string): Omit<OpenGroup, 'key'> =>
     open.all.find((each) => each.key === key) ?? { isOpen: false, rows: PAGE_ROWS };
   const hiding = groups.find(
     ({ key, sessions }, index) =>
       lines !== null &&
       !stateOf(key).isOpen &&
+      !stateOf(key).isCollapsed &&
       sessions.slice(fitting[index]).some(({ alias }) => alias === chosen),
   )?.key;
   // Expand a group that hides the chosen session. It stays expanded after the session's details are closed.
@@ -61,8 +59,8 @@ export function useTableGroups(
     if (hiding !== undefined) open.set(hiding, { ...stateOf(hiding), isOpen: true });
   });
   return groups.map(({ key, title, sessions, count, heardSinceMs }, nth) => {
-    const { isOpen, rows } = stateOf(key);
-    const fit = fitting[nth] ?? 0;
+    const { isOpen, isCollapsed, rows } = stateOf(key);
+    const fit = isCollapsed ? 0 : (fitting[nth] ?? 0);
     const listed = isOpen ? count : fit;
     const more = Math.min(PAGE_ROWS, listed - rows);
     const heardS = heardSinceMs === null ? null : Math.max(1, Math.ceil((readAtMs - heardSinceMs) / 1_000));
@@ -93,8 +91,8 @@ export function useTableGroups(
             <span className={css.count}>{t('caption', { n: count })}</span>
           </>
         ),
-        isOpen: isOpen || fit >= count,
-        run: fit >= count ? undefined : isOpen ? () => open.set(key, null) : expand,
+        isOpen: listed > 0,
+        run: listed > 0 ? () => open.set(key, { isOpen: false, isCollapsed: true, rows: PAGE_ROWS }) : expand,
       },
       rows: sessions.filter(({ alias }, index) => index < listed && (index < rows || alias === chosen)),
       foot,

@@ -33,13 +33,15 @@ export function useSessionPage(
       { ...wanted, q, labels: labelsFor(q, roles), withOwners: wanted.by !== undefined || looksLikeId(q) },
       roles.size,
     );
-  const { data, error, refetch } = useQuery({
+  const { data, error, refetch, isPlaceholderData } = useQuery({
     ...queryFor(settled),
     enabled: isEnabled && (wanted.by !== undefined || settled !== ''),
     placeholderData: keepPreviousData,
   });
   return {
     list: data,
+    /** Whether `list` is still the previous part. */
+    isPrevious: isPlaceholderData,
     error,
     refetch,
     /** Whether `list` is for an earlier search text. */

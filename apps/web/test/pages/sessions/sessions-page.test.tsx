@@ -1,10 +1,11 @@
 // @vitest-environment happy-dom
-import { screen } from '@testing-library/react';
+import { act, screen } from '@testing-library/react';
 import type { BlindSpot, SessionPage } from '@vivarium/contract';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { SessionsPage } from '../../../src/pages/sessions/sessions-page.tsx';
 import { PageBench, refusal, settle, textOf } from '../../page-bench.tsx';
 import { ensemble } from '../ensemble/members.ts';
+import { sessionView } from './session-view.ts';
 
 const spots = (
   word: string,
@@ -13,15 +14,18 @@ const spots = (
 ): BlindSpot[] => ids.map((member) => ({ member, word, reason: { code: 'memberStopped' }, line }));
 const BLOCKED = [...spots('cons', 'line'), ...spots('dump', 'line')];
 
-async function show(facts: Partial<SessionPage>, query = ''): Promise<string> {
-  const bench = new PageBench();
-  const page: SessionPage = {
+function pageOf(facts: Partial<SessionPage>): SessionPage {
+  return {
     ...{ readAtMs: 1, ageMs: 0, timeoutsCount: true, blind: [], hasSource: true, isLastKnown: false },
     ...{ hasIds: true, matches: null, groups: [], named: [], expiring: [], holders: [], hosts: [] },
     counts: { all: 0, own: 0, late: 0, withExpiry: 0, withAddress: 0, withEphemeralCount: 0, hosts: 0 },
     ...facts,
   };
-  bench.answers['/sessions/page'] = () => page;
+}
+
+async function show(facts: Partial<SessionPage>, query = ''): Promise<string> {
+  const bench = new PageBench();
+  bench.answers['/sessions/page'] = () => pageOf(facts);
   bench.answers['/sessions/blast'] = () => refusal('NO_SUCH_SESSION');
   await bench.show(<SessionsPage />, `sessions${query}`);
   await settle();
@@ -39,6 +43,35 @@ it('calls a session ended if the leader and all members have listed theirs', asy
   await show({}, '?id=s-00000001');
   expect(textOf('blast')).toContain('closed or has expired');
 });
+
+it.each([
+  [{}, /closed or has expired.*ephemeral znode that it last owned was deleted.*owner/],
+  [{ timeoutsCount: false }, /may still exist\.$/],
+])(
+  'follows the list when the open session leaves it (%j), without asking for the impact again',
+  async (facts, text) => {
+    const bench = new PageBench();
+    const session = sessionView({ alias: 's-00000001', ephemeralCount: 1 });
+    const blast = vi.fn(() => ({
+      session,
+      vanishing: [{ path: '/owner', watchedBy: [] }],
+      told: [],
+      watches: [],
+      blind: [],
+    }));
+    bench.answers['/sessions/blast'] = blast;
+    bench.answers['/sessions/page'] = () => pageOf({ named: [session] });
+    await bench.show(<SessionsPage />, 'sessions?id=s-00000001');
+    await settle();
+    expect(textOf('blast')).toContain('would be deleted');
+    bench.answers['/sessions/page'] = () => pageOf(facts);
+    await act(() => bench.queries.invalidateQueries({ queryKey: ['sessions'] }));
+    await settle();
+    expect(textOf('blast')).toMatch(text);
+    expect(textOf('blast')).not.toContain('would be deleted');
+    expect(blast).toHaveBeenCalledOnce();
+  },
+);
 
 it.each<[string, Partial<SessionPage>]>([
   ['only the tree was searched', ofTree('current', false)],

@@ -32,13 +32,27 @@ function Groups({ late = 0, chosen = null }: { readonly late?: number; readonly 
 
 it('draws an expanded group of sessions 200 rows at a time', () => {
   render(<Groups />);
-  fireEvent.click(screen.getByText('450 sessions'));
+  fireEvent.click(screen.getByText('440 more'));
   expect(rows()).toHaveLength(200);
   fireEvent.click(screen.getByText('Show 200 more'));
   expect(rows()).toHaveLength(400);
   fireEvent.click(screen.getByText('Show 50 more'));
   expect(rows()).toHaveLength(450);
   expect(screen.queryByText(/more$/)).toBeNull();
+});
+
+it('marks a group as collapsed only while it shows no row', () => {
+  render(<Groups />);
+  const state = () => [
+    document.querySelector('[aria-expanded]')?.getAttribute('aria-expanded'),
+    rows().length,
+  ];
+  expect(state()).toEqual(['true', 10]);
+  fireEvent.click(screen.getByText('450 sessions'));
+  expect(state()).toEqual(['false', 0]);
+  expect(screen.queryByText(/more$/)).toBeNull();
+  fireEvent.click(screen.getByText('450 sessions'));
+  expect(state()).toEqual(['true', 200]);
 });
 
 it('draws the selected session even if it is on a later page of its group', () => {
