@@ -20,6 +20,8 @@ export interface MissingData {
   readonly reason: LocalText;
   /** Names of the members that it concerns. Absent if it may concern any subject. */
   readonly members?: readonly string[];
+  /** Whether those members did not serve when the fact was read. They may have returned since. */
+  readonly wasOut?: boolean;
   /** A line of configuration, or a flag, that would provide the fact. */
   readonly setting?: string;
   /** Whether waiting some seconds is enough. It withholds the first verdict, and a later one if it lasts. */

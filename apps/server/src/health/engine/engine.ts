@@ -13,6 +13,7 @@
 
 import { setTimeout as delay } from 'node:timers/promises';
 import type { HealthState, HealthView, MuteBody, PassedCheck } from '@vivarium/contract';
+import { servesClients } from '@vivarium/timeline';
 import type { Author } from '../../base/author.ts';
 import { apiError } from '../../base/faults.ts';
 import { memoizedLast } from '../../base/memoized.ts';
@@ -59,9 +60,20 @@ export class HealthEngine {
   readonly #listeners = new Set<StepListener>();
   readonly #stopSteps: () => void;
   readonly #summaryOf = memoizedLast(
-    (results: readonly RuleResult[], isUnreachable: boolean, ..._otherInputs: unknown[]): HealthSummary => {
+    (
+      results: readonly RuleResult[],
+      isUnreachable: boolean,
+      names: string,
+      ..._otherInputs: unknown[]
+    ): HealthSummary => {
       const { mutes } = this.#options;
-      return healthOf({ results, muteOf: mutes.of, isMuted: mutes.covers, isUnreachable });
+      return healthOf({
+        results,
+        muteOf: mutes.of,
+        isMuted: mutes.covers,
+        isUnreachable,
+        serving: names.split(' '),
+      });
     },
   );
   #resolved: ResolvedLog;
@@ -184,7 +196,10 @@ export class HealthEngine {
     this.#whitelistLine = line;
     const results = this.#checks.step(this.#facts.latest, checkedAtMs, mutes.ofUnit);
     const isUnreachable = deps.source.status.viewModel.current.verdict.kind === 'unreachable';
-    const health = this.#summaryOf(results, isUnreachable, mutes.active, line);
+    const serving = deps.source.status.viewModel.current.members
+      .filter(servesClients)
+      .map(({ name }) => name);
+    const health = this.#summaryOf(results, isUnreachable, serving.join(' '), mutes.active, line);
     const hasChanged = health !== this.#summary;
     this.#results = results;
     this.#summary = health;

@@ -32,6 +32,8 @@ export interface ViewInputs {
   readonly isMuted?: IsMuted;
   /** Whether all members have been polled, and none answers. */
   readonly isUnreachable: boolean;
+  /** Names of the members that serve. */
+  readonly serving?: readonly string[];
 }
 
 export type HealthSummary = Omit<HealthView, 'coverage' | 'checkedAtMs'>;
@@ -42,12 +44,13 @@ export function healthOf({
   muteOf,
   isMuted = () => false,
   isUnreachable,
+  serving,
 }: ViewInputs): HealthSummary {
   const candidates: CheckWithFinding[] = [];
   const passed: HealthView['passed'] = [];
   const partlyPassed: PassedCheck[] = [];
   const unchecked: UncheckedRule[] = [];
-  const explain = explainerOf(results);
+  const explain = explainerOf(results, serving);
   const asOne = blockedAsOne(results.flatMap(({ gaps }) => gaps));
   let isOpen = false;
   for (const result of results) {

@@ -7,14 +7,25 @@ const WITHOUT_LEADER = ['unanswered', 'noLeader', 'noSession', 'noExpiries', 'me
 /** A gap, with the id of the finding or pending problem about the outage that causes it. */
 export type ExplainedGap = MissingData & { readonly outage?: string };
 
-/** Returns a function that gives the same reason to all gaps that an outage explains. */
-export function explainerOf(results: readonly RuleResult[]): (gap: MissingData) => ExplainedGap {
+/**
+ * Returns a function that gives the same reason to all gaps that an outage explains.
+ * @param serving names of the members that serve now
+ */
+export function explainerOf(
+  results: readonly RuleResult[],
+  serving: readonly string[] = [],
+): (gap: MissingData) => ExplainedGap {
   const outages = results.flatMap(({ rule, checks }) => (rule.isOutage ? checks : []));
   const lacksLeader = outages.some(({ id }) => id === 'no-leader');
   return (gap) => {
-    const { code, members = [] } = gap;
+    const { code, about = '' } = gap;
     if (lacksLeader && WITHOUT_LEADER.includes(code))
       return { ...gap, code: 'outage', reason: localizeCommon((t) => t.outage), outage: 'no-leader' };
+    const asked = gap.members ?? [];
+    // A command that a stopped member has missed waits for its next turn, which can take a minute.
+    const members = gap.wasOut ? asked.filter((name) => !serving.includes(name)) : asked;
+    if (gap.wasOut && members.length === 0)
+      return { ...gap, code: 'pending', reason: localizeCommon((t) => t.pending(about)), isPending: true };
     const causes = members.map((name) => outages.find(({ about }) => about === name));
     const [first] = causes;
     if (code !== 'unanswered' || first === undefined || causes.includes(undefined)) return gap;

@@ -80,7 +80,7 @@ export function commandCollector<T>(
             ...unansweredGaps(
               word,
               failed.flatMap(({ member }) => (isServing(member) ? [] : member)),
-            ),
+            ).map((gap) => ({ ...gap, wasOut: gap.code === 'unanswered' })),
             ...slowAdmin(
               serving.flatMap(({ member, reason }) => (reason.code === 'slowAdmin' ? member : [])),
             ),

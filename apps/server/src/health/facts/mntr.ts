@@ -5,7 +5,10 @@ import { memoized } from '../../base/memoized.ts';
 import type { Collector } from '../engine/collector.ts';
 import { blockedCommandGap, slowAdmin } from './command.ts';
 import { type MemberAnswer, withHistory } from './member-history.ts';
-import { isAwaited, isServing, unansweredGaps } from './status.ts';
+import { hasStartedSince, isAwaited, isServing, unansweredGaps } from './status.ts';
+
+/** A member that has returned gets its first `mntr` within this time, ms. */
+const FIRST_ANSWER_MS = 60_000;
 
 /** An answer to `mntr`. Names begin with `zk_`. */
 export type Metrics = ReadonlyMap<string, string>;
@@ -48,12 +51,17 @@ export const mntr: Collector<readonly MemberAnswer<Metrics>[]> = {
         const isComing = (member: MemberView): boolean =>
           isServing(member) &&
           member.isPolled !== false &&
-          (status.mntr(member.id)?.outcome ?? 'not-serving') === 'not-serving';
+          ((status.mntr(member.id)?.outcome ?? 'not-serving') === 'not-serving' ||
+            hasStartedSince(member, nowMs - FIRST_ANSWER_MS));
         const isPending = silent.every((member) => isAwaited(member) || isComing(member));
         const gaps = [
           ...blockedCommandGap('mntr', refusing, sessions.fourLetter, pace),
           ...slowAdmin(slow),
-          ...unansweredGaps('mntr', silent).map((gap) => ({ ...gap, isPending })),
+          ...unansweredGaps('mntr', silent).map((gap) => ({
+            ...gap,
+            isPending,
+            wasOut: isPending && gap.code === 'unanswered',
+          })),
         ];
         return value.length === 0 ? { gaps } : { value, gaps };
       },

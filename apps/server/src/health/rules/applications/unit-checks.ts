@@ -105,9 +105,21 @@ export function checkApplications(
         return units?.map((unit) => ({ ...failure, key: `${failure.key} ${unit}`, unit })) ?? failure;
       });
     });
-  const isUnknown = ({ value: { check, state: before }, phase }: ProblemState<ApplicationCheck>): boolean =>
-    all.some((now) => now.id === before.id && isHidden(check, { before, now, isFiring: phase === 'firing' }));
+  const isUnknown = (course: ProblemState<ApplicationCheck>): boolean => {
+    const { check, state: before } = course.value;
+    const isFiring = course.phase === 'firing';
+    if (isFiring && isInCrashLoop(course, context)) return true;
+    return all.some((now) => now.id === before.id && isHidden(check, { before, now, isFiring }));
+  };
   return { failures, isUnknown, gaps: gapsOf(states), isUnused: states.length === 0 };
+}
+
+/** Whether a leader or provider has only just returned, after it had already returned and left again. */
+function isInCrashLoop(course: ProblemState<ApplicationCheck>, clock: RuleClock): boolean {
+  const { value, reading, readingSinceMs, lastSeenMs, observedMs } = course;
+  const hasRelapsed =
+    reading === 'unknown' || (reading === 'broken' && observedMs > lastSeenMs - readingSinceMs);
+  return hasRelapsed && clock.isBefore(lastSeenMs + (value.resolveAfterMs ?? 0));
 }
 
 /** No znode confirms that a count is still low, so a drop counts only for as long as the model is current. */

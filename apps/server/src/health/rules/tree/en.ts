@@ -68,6 +68,7 @@ export const en = {
   },
   znodes: {
     title: 'Daily growth of large trees',
+    small: (n: number) => `small tree (${count(n)} znodes)`,
     tooEarly: 'This check requires the znode count from a day ago.',
     found: (v: { now: number; dayAgo: number; percent: number }): FindingText => ({
       text: `The number of znodes grew by ${count(v.percent)}% in a day`,

@@ -58,6 +58,7 @@ export const zh: typeof en = {
   },
   znodes: {
     title: '节点数日增长正常',
+    small: (n) => `节点树较小（${count(n)} 个 znode）`,
     tooEarly: '需要一天前的 znode 数。',
     found: (v) => ({
       text: `znode 数一天内增长了 ${count(v.percent)}%`,

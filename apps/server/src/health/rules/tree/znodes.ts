@@ -21,10 +21,10 @@ export const znodes = defineRule({
   needs: { znodeCount, status },
   check({ znodeCount: { now, dayAgo }, status: { members } }, { limit }) {
     const factor = 1 + limit / 100;
-    const allowed = Math.floor(factor * Math.max(dayAgo ?? 0, ZNODES_MIN));
-    if (now <= allowed) return measured(now, allowed, { en: ' znodes', zh: ' 个 znode' });
+    if (now <= factor * ZNODES_MIN) return { summary: localize((t) => t.znodes.small(now)) };
     if (dayAgo === null) return { gaps: [{ code: 'tooEarly', reason: localize((t) => t.znodes.tooEarly) }] };
     const value = Math.round((100 * (now - dayAgo)) / Math.max(1, dayAgo));
+    if (now <= factor * dayAgo) return measured(value, limit, '%');
     const texts = localize((t) => t.znodes.found({ now, dayAgo, percent: value }));
     return { findings: [{ ...aboutEnsemble(members), link: { page: 'metrics', search: {} }, value, texts }] };
   },
