@@ -12,7 +12,7 @@ export function warnAboutTeam(team: DeclaredTeam, at: YamlValue): void {
     warnAboutChroots(rule, team.ensembles, rules[index]!.key('below'));
   }
   warnAboutLogin(team, at.key('access'));
-  warnAboutAdmins(team, at.key('access'));
+  warnAboutAccounts(team, at.key('access'));
   warnAboutDestinations(team, at.key('alerts').key('to'));
   at.warnAboutBlanks();
 }
@@ -57,17 +57,25 @@ function warnAboutLogin({ signIn, access }: DeclaredTeam, at: YamlValue): void {
     );
 }
 
-/** Warns if all admins are local accounts that do not exist. A data folder without accounts is new, or elsewhere. */
-function warnAboutAdmins({ access, server }: DeclaredTeam, at: YamlValue): void {
-  const admins = [...new Set(access.flatMap(({ role, to }) => (role === 'admin' ? to : [])))];
-  if (admins.length === 0 || !admins.every((name) => name.startsWith('local:'))) return;
+/** Warns about local accounts that do not exist. A data folder without accounts is new, or elsewhere. */
+function warnAboutAccounts({ access, server }: DeclaredTeam, at: YamlValue): void {
+  if (!access.some(({ to }) => to.some((name) => name.startsWith('local:')))) return;
   const accounts = (at.file.accountsIn?.(server.dataDir) ?? []).map((name) => `local:${name}`);
-  if (accounts.length === 0 || admins.some((name) => accounts.includes(name.toLowerCase()))) return;
-  const rule = at.items()[access.findIndex(({ role }) => role === 'admin')]!;
+  if (accounts.length === 0) return;
+  const isMissing = (name: string): boolean =>
+    name.startsWith('local:') && !accounts.includes(name.toLowerCase());
+  const admins = [...new Set(access.flatMap(({ role, to }) => (role === 'admin' ? to : [])))];
+  const hasNoAdmin = admins.length > 0 && admins.every(isMissing);
+  const firstAdmins = access.findIndex(({ role }) => role === 'admin');
   const fix = 'correct the name, or run "vivarium account add"';
-  rule
-    .key('to')
-    .warn(`no admin has an account (${admins.join(', ')}), so nobody can sign in as admin: ${fix}`);
+  for (const [index, { role, to }] of access.entries()) {
+    const place = at.items()[index]!.key('to');
+    const missing = to.filter(isMissing);
+    if (hasNoAdmin && index === firstAdmins)
+      place.warn(`no admin has an account (${admins.join(', ')}), so nobody can sign in as admin: ${fix}`);
+    else if (missing.length > 0 && !(hasNoAdmin && role === 'admin'))
+      place.warn(`there is no account for ${missing.join(', ')}: ${fix}`);
+  }
 }
 
 function warnAboutDestinations({ alerts }: DeclaredTeam, at: YamlValue): void {

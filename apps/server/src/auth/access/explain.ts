@@ -64,6 +64,8 @@ export interface AccessContext {
   readonly isHere: (person: KnownPerson) => boolean;
   /** Whether the caller may see when other people were last online. */
   readonly showsSeen: boolean;
+  /** Names of the local accounts. Default: every name in a rule counts as one. */
+  readonly accounts?: readonly string[] | undefined;
 }
 
 /** Returns whether and why an action is allowed. If it is not, also lists people who have the right. */
@@ -86,7 +88,7 @@ export function explainDecision(
 export function helpersFor(
   team: DeclaredTeam,
   { right, ensemble, path }: Question,
-  { people, isHere, showsSeen }: AccessContext,
+  { people, isHere, showsSeen, accounts }: AccessContext,
 ): AccessHelper[] {
   const ids = new Set(people.map(({ id }) => id));
   const named = [...new Set(team.access.flatMap(({ to }) => to.map((name) => name.toLowerCase())))]
@@ -94,6 +96,7 @@ export function helpersFor(
     .map((id) => ({ id, name: id.slice(id.indexOf(':') + 1), groups: [], seenMs: 0 }));
   return [...people, ...named]
     .filter(({ id }) => !id.startsWith('token:'))
+    .filter(({ id }) => !id.startsWith('local:') || accounts?.includes(id.slice('local:'.length)) !== false)
     .filter((each) => isAllowed(team, each, right, ensemble, path))
     .sort((a, b) => b.seenMs - a.seenMs)
     .slice(0, HELPERS_MAX)

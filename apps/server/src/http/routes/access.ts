@@ -2,6 +2,7 @@ import type { AccessPage } from '@vivarium/contract';
 import { getAccessRules, isAllowed } from '../../auth/access/access-rules.ts';
 import { explainDecision, rowsOf, whoIs } from '../../auth/access/explain.ts';
 import type { PeopleStore } from '../../auth/access/people.ts';
+import type { TeamLogin } from '../../auth/login/team-login.ts';
 import { apiError } from '../../base/faults.ts';
 import type { EnsembleAuthorizer, Person } from '../../base/principal.ts';
 import type { TeamSettings } from '../../base/team-settings.ts';
@@ -15,11 +16,12 @@ const NO_LINES: AccessPage = { who: null, rows: [], lines: [], answer: null, act
 interface AccessRouteDeps {
   readonly team: TeamSettings | null;
   readonly people: PeopleStore | null;
+  readonly login: Pick<TeamLogin, 'accounts'> | null;
   readonly may: EnsembleAuthorizer;
   readonly audit: AuditLog;
 }
 
-export const accessRoutes = ({ team, people, may, audit }: AccessRouteDeps): Routes =>
+export const accessRoutes = ({ team, people, login, may, audit }: AccessRouteDeps): Routes =>
   implementRoutes('access', {
     'GET /api/server/access': async ({ principal, query }) => {
       const reader = principal.person;
@@ -46,6 +48,7 @@ export const accessRoutes = ({ team, people, may, audit }: AccessRouteDeps): Rou
       const ensemble = on ?? current.ensembles[0]?.name;
       const context = {
         people: people.all,
+        accounts: login?.accounts.usable().map(({ name }) => name),
         isHere: people.isHere.bind(people),
         showsSeen: reader === undefined || isAllowed(current, reader, 'operate', ensemble ?? null, undefined),
       };

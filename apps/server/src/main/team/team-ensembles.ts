@@ -72,6 +72,7 @@ export class TeamEnsembles {
     const print = (line: string): void => logEvent('notice', { ensemble: name, text: line });
     const warn = (text: string): void => logEvent('config-warning', { ensemble: name, text });
     server.setFailed(name, false);
+    settings.setStartFault(name, null);
     try {
       const limits = { ownPorts: [server.port], networks: team.server.reach };
       const external = withoutMode(
@@ -95,6 +96,7 @@ export class TeamEnsembles {
       await this.#endSearch(name);
       if (server.isStopping) return;
       server.setFailed(name, true);
+      settings.setStartFault(name, (error as Error).message);
       logEvent('ensemble-failed', { ensemble: name, fault: (error as Error).message });
       log(`${name} cannot start: ${(error as Error).stack}`);
     }

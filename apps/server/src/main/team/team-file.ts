@@ -2,7 +2,8 @@ import { readFile } from 'node:fs/promises';
 import { setTimeout as delay } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { parseConnectString } from '@vivarium/client';
-import { adminOf, type DeclaredTeam, loadTeam, type TeamSource } from '@vivarium/config';
+import { adminOf, ConfigError, type DeclaredTeam, loadTeam, type TeamSource } from '@vivarium/config';
+import { nullIf } from '@vivarium/platform';
 import { Accounts } from '../../auth/login/accounts.ts';
 import type { TeamSettings, TwinGuards } from '../../base/team-settings.ts';
 import { KNOWN_RULES } from '../../health/rule-settings.ts';
@@ -12,6 +13,7 @@ import { twinGuardsOf } from './twin-guards.ts';
 const CHECK_INTERVAL_MS = 10_000;
 /** Debounce delay, ms, so that a file that an editor is still writing is not loaded. */
 const SETTLE_MS = 200;
+const NEEDS_RESTART = 'server: has changed, but the previous settings still apply: restart Vivarium';
 
 /**
  * Reads a vivarium.yaml, or the variables that stand for one.
@@ -64,6 +66,11 @@ export class TeamFile implements TeamSettings {
   /** The file content that was read last, whether valid or not. */
   #seen: string;
   #fault: string | null = null;
+  #needsRestart = false;
+  /** The names of the accounts with which the warnings were found. */
+  #accounts: string;
+  /** Why ensembles could not start, by name. */
+  readonly #startFaults = new Map<string, string>();
   #looking: ReturnType<typeof setInterval> | undefined;
 
   private constructor(
@@ -78,6 +85,7 @@ export class TeamFile implements TeamSettings {
     this.#twinGuards = twinGuardsOf(team);
     this.#warnings = warnings;
     this.#seen = seen;
+    this.#accounts = this.#accountNames();
   }
 
   /** Calls `warn` for each probable mistake, also at every reload. @throws ConfigError */
@@ -113,14 +121,25 @@ export class TeamFile implements TeamSettings {
   }
 
   get warnings(): readonly string[] {
-    return this.#warnings;
+    const failed = this.#team.ensembles.flatMap(({ name }) => {
+      const fault = this.#startFaults.get(name);
+      return fault === undefined ? [] : `${name} cannot start: ${fault}`;
+    });
+    return [...this.#warnings, ...(this.#needsRestart ? [NEEDS_RESTART] : []), ...failed];
+  }
+
+  /** Notes why an ensemble could not start, for the administrators; null if it is starting again. */
+  setStartFault(name: string, fault: string | null): void {
+    if (fault !== null) this.#startFaults.set(name, fault);
+    else if (!this.#startFaults.delete(name)) return;
+    for (const listener of this.#faultListeners) listener();
   }
 
   /** Calls `action` after each change of the content. */
   watch(action: () => void, everyMs = CHECK_INTERVAL_MS): void {
     this.#looking = setInterval(async () => {
       const content = await contentOf(this.#source);
-      if (content === this.#seen) return;
+      if (content === this.#seen) return this.#followAccounts();
       await delay(SETTLE_MS);
       if (content === (await contentOf(this.#source))) action();
     }, everyMs);
@@ -143,8 +162,9 @@ export class TeamFile implements TeamSettings {
       this.#twinGuards = twinGuardsOf(this.#team, this.#foundTwins);
       this.#warnings = warnings;
       this.#fault = null;
+      this.#needsRestart = JSON.stringify(read.server) !== JSON.stringify(server);
       for (const listener of this.#listeners) listener(this.#team);
-      return { needsRestart: JSON.stringify(read.server) !== JSON.stringify(server) };
+      return { needsRestart: this.#needsRestart };
     } catch (error) {
       this.#fault = (error as Error).message;
       for (const listener of this.#faultListeners) listener();
@@ -154,6 +174,21 @@ export class TeamFile implements TeamSettings {
 
   close(): void {
     clearInterval(this.#looking);
+  }
+
+  #accountNames(): string {
+    return accountNames(this.#source, this.#team.server.dataDir).join();
+  }
+
+  /** Renews the warnings after an account was added or removed. */
+  async #followAccounts(): Promise<void> {
+    const accounts = this.#accountNames();
+    if (accounts === this.#accounts || this.#fault !== null) return;
+    this.#accounts = accounts;
+    // The next reload reports a file that has become invalid meanwhile.
+    const read = await readWithWarnings(this.#source).catch(nullIf(ConfigError));
+    this.#warnings = read?.warnings ?? this.#warnings;
+    for (const listener of this.#faultListeners) listener();
   }
 }
 

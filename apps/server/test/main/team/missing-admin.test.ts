@@ -1,4 +1,4 @@
-import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { appendFile, mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
@@ -31,13 +31,46 @@ it.each([
   { admins: ['local:rot', 'local:ada'], accounts: ['root'], count: 1 },
   { admins: ['local:rot'], accounts: [], count: 0 },
   { admins: ['local:Root'], accounts: ['root'], count: 0 },
-  { admins: ['local:rot', 'local:root'], accounts: ['root'], count: 0 },
-  { admins: ['local:rot, group:sre'], accounts: ['root'], count: 0 },
   { admins: [], accounts: ['root'], count: 0 },
 ])('gives $count warnings for the admins $admins and the accounts $accounts', async (given) => {
   const { file, write } = await teamWith(given.accounts);
   await write(given.admins);
   expect((await checkTeam(file)).warnings).toEqual(Array(given.count).fill(expect.stringMatching(WARNING)));
+});
+
+it.each([[['local:rot', 'local:root']], [['local:rot, group:sre']]])(
+  'lists the missing account among %j',
+  async (admins) => {
+    const { file, write } = await teamWith(['root']);
+    await write(admins);
+    expect((await checkTeam(file)).warnings).toEqual([
+      expect.stringMatching(/:5:\d+.*no account for local:rot: /),
+    ]);
+  },
+);
+
+it('withdraws the warning once the account is added', async () => {
+  const { file, dataDir, write } = await teamWith(['root']);
+  await write(['local:root, local:ada']);
+  const settings = await TeamFile.open(file, () => undefined);
+  onTestFinished(() => settings.close());
+  expect(settings.warnings).toHaveLength(1);
+  settings.watch(() => undefined, 20);
+  await new Accounts(dataDir, Date.now).invite('ada');
+  await expect.poll(() => settings.warnings).toEqual([]);
+});
+
+it('tells administrators about a failed start, and about a change that needs a restart', async () => {
+  const { file, write } = await teamWith(['root']);
+  await write(['local:root']);
+  const settings = await TeamFile.open(file, () => undefined);
+  settings.setStartFault('prod', 'the secret is missing');
+  await appendFile(file, 'server: { listen: "127.0.0.1:1" }');
+  await settings.reload();
+  expect(settings.warnings).toEqual([
+    expect.stringMatching(/restart/),
+    'prod cannot start: the secret is missing',
+  ]);
 });
 
 it('warns when a reload leaves no admin', async () => {

@@ -1,6 +1,8 @@
 import type { AccessPage } from '@vivarium/contract';
+import { en as actionKeys, useActionTexts } from '../../shared/actions/en.ts';
 import { formatTimestamp } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
+import { en as jobKeys, useJobTexts } from '../../shared/jobs/en.ts';
 import { displayPath, escapeInvisible } from '../../shared/path.ts';
 import { Fact, Facts } from '../../shared/ui/facts.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
@@ -72,6 +74,16 @@ export function AccessRules({ lines }: Pick<AccessPage, 'lines'>) {
 export function LastActions({ actions }: Pick<AccessPage, 'actions'>) {
   const t = useAccessTexts();
   const tCommon = useTranslate();
+  const tAction = useActionTexts();
+  const tJob = useJobTexts();
+  const sentenceOf = (op: string, path: string | null): string => {
+    const target = path === null ? '…' : displayPath(path);
+    const kind = `kind.${op}`;
+    if (!Object.hasOwn(actionKeys, op) && Object.hasOwn(jobKeys, kind))
+      return tJob(kind as keyof typeof jobKeys, { path: target, target: '…', query: '…' });
+    const key = Object.hasOwn(actionKeys, op) ? (op as keyof typeof actionKeys) : 'unknown';
+    return tAction(key, { op }).replace('\0', () => target);
+  };
   return (
     <Pane title={t('actions')}>
       <Table
@@ -83,11 +95,11 @@ export function LastActions({ actions }: Pick<AccessPage, 'actions'>) {
           { head: t('column.time'), value: ({ at }) => formatTimestamp(Date.parse(at)), variant: 'mono' },
           {
             head: t('column.action'),
-            value: ({ op }) => op,
+            value: ({ op, path }) => sentenceOf(op, path),
             fit: 'wrap',
             cell: ({ op, path, outcome }) => (
               <>
-                <strong>{op}</strong> <span className="mono">{path === null ? '' : displayPath(path)}</span>
+                {sentenceOf(op, path)}
                 {outcome === 'ok' || outcome === null ? null : (
                   <>
                     {' '}

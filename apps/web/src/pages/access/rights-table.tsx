@@ -54,9 +54,11 @@ export function RightsTable({ rows, asked }: RightsTableProps) {
 /** Names of the ensembles in a row. Several names are collapsed into one expandable line. */
 function Names({ row: { ensembles, through } }: { readonly row: AccessRow }) {
   const t = useAccessTexts();
-  const tags = [...new Set(ensembles.flatMap(({ tag }) => (tag === null ? [] : [tag])))];
-  const badges = tags.map((tag) => <Tag key={tag} tag={tag} />);
-  const names = ensembles.map(({ name, title }) => title ?? name);
+  const [tag = null, ...otherTags] = new Set(ensembles.map((each) => each.tag));
+  const badges = tag === null || otherTags.length > 0 ? null : <Tag tag={tag} />;
+  const names = ensembles.map(({ name, title, tag: own }) =>
+    badges === null && own !== null ? `${title ?? name} (${own})` : (title ?? name),
+  );
   const source =
     through.length === 0 ? null : (
       <small className="label">{t('through', { names: through.join(', ').replace(/group:/g, '') })}</small>
