@@ -220,11 +220,12 @@ export async function openJobs(
       await permitSteps(job, jobContextOf(jobs), steps.plan, stepsOf(steps));
       return effectOf(steps, past.treeAt);
     },
+    permit: (job) => checks.permit(job.spec),
     wallMs,
     onAlone: ({ spec }, { who }, reason) =>
       alerts.report('no-approval', `${spec.kind} ${spec.path} by ${who}: ${reason}`),
   });
-  const checks = new JobChecks({
+  const checks: JobChecks = new JobChecks({
     rules,
     may,
     audit,

@@ -1,7 +1,7 @@
 import { APPROVAL_MS, type GuardOp, type JobPlan, writtenPaths } from '@vivarium/contract';
 import type { EnsembleRules } from '../../auth/access/rules.ts';
 import type { Author } from '../../base/author.ts';
-import { apiError, faultOf } from '../../base/faults.ts';
+import { apiError, asFaultError, faultOf } from '../../base/faults.ts';
 import { type EnsembleAuthorizer, idOf, isToken } from '../../base/principal.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import type { Job } from '../jobs/job.ts';
@@ -14,6 +14,8 @@ export interface ApprovalsOptions {
   readonly connection: () => string;
   /** Fixes the job's plan, and returns what it will write. */
   readonly effectOf: (job: Job) => Promise<JobEffect>;
+  /** Throws if the job could not run now. */
+  readonly permit: (job: Job) => void;
   readonly wallMs: () => number;
   /** Sends an alert when an admin skips the approval by a second person. */
   readonly onAlone: (job: Job, author: Author, reason: string) => void;
@@ -57,7 +59,7 @@ export class Approvals {
   /**
    * Approves another person's job. An admin may also approve their own job, by giving a reason in `alone`.
    *
-   * @throws NOT_FOUND if the job is not waiting for approval; OWN_PLAN, PERSON_NEEDED, NO_RIGHT
+   * @throws NOT_FOUND if the job is not waiting for approval; OWN_PLAN, PERSON_NEEDED, NO_RIGHT, AUTHOR_LOCKED
    */
   async approve(id: string, author: Author, alone: string | null): Promise<void> {
     const { may, rules, onAlone } = this.#options;
@@ -69,6 +71,7 @@ export class Approvals {
     if (rules().isApproverPerson && isToken(author)) throw apiError('PERSON_NEEDED');
     for (const each of writtenPaths(job.spec))
       if (!may(author, 'edit', each)) throw apiError('NO_RIGHT', { about: 'edit' });
+    if (isLocked(() => this.#options.permit(job))) throw apiError('AUTHOR_LOCKED');
     await this.#decide(id, waiting, () =>
       this.#record(alone === null ? 'approve' : 'goAlone', job, author, alone),
     );
@@ -127,5 +130,15 @@ export class Approvals {
       ...why,
     });
     await audit.end([[seq, 'ok']]);
+  }
+}
+
+/** Whether only an unlock is missing, which the author can renew. Any other refusal ends the job after its approval. */
+function isLocked(permit: () => void): boolean {
+  try {
+    permit();
+    return false;
+  } catch (error) {
+    return asFaultError(error).fault.code === 'LOCKED';
   }
 }
