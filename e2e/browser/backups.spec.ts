@@ -61,3 +61,35 @@ test('a backup is made, pinned and downloaded, restores a deleted subtree, and i
   await press('删除备份');
   await expect(page.getByRole('main')).toContainText('还没有备份');
 });
+
+test('History restores a value from a backup, and a schedule lists what it will delete @ci', async ({
+  page,
+  vivarium,
+  other,
+}) => {
+  await other.create('/rps', '500');
+  await vivarium.open(page, '/c/local/backups');
+  const press = (name: string | RegExp) => page.getByRole('button', { name }).first().click();
+  await press('Back up now');
+  await expect(page.getByTestId('backups-headline')).toContainText('and verified');
+  await press('Set a schedule…');
+  for (const field of await page.getByRole('spinbutton').all()) await field.fill('0');
+  await press('Save');
+  await expect(page.getByRole('dialog').getByRole('listitem').first()).toBeVisible();
+  await expect(page.getByRole('button', { name: /^Save and delete/ })).toBeEnabled();
+  await press('Cancel');
+
+  await other.setData('/rps', '5');
+  const loads: string[] = [];
+  page.on('request', (request) => /at=backup/.test(request.url()) && loads.push(request.url()));
+  await vivarium.open(page, '/c/local/tree?path=/rps&tab=history');
+  await expect(page.getByRole('button', { name: /^Value in backup/ }).first()).toBeVisible();
+  expect(loads).toEqual([]);
+  await press(/^Value in backup/);
+  await page
+    .getByRole('list', { name: 'Values in backups' })
+    .getByRole('button', { name: 'Restore this version…' })
+    .click();
+  await page.getByRole('dialog').getByRole('button', { name: /^Save/ }).click();
+  await expect.poll(async () => String((await other.getData('/rps')).data)).toBe('500');
+});

@@ -107,6 +107,7 @@ function chrootOf(text: string): string {
 function parseHost(part: string): Endpoint {
   if (part.includes('@')) throw new TypeError(HAS_LOGIN);
   if (/["'`“”‘’]/.test(part)) throw new TypeError(`${part} contains a quotation mark: use only host:port`);
+  if (/^[1-9]\d{0,4}$/.test(part)) throw new TypeError(`"${part}" is a port without a host: use host:port`);
   const bracketed = /^\[([^\]]+)\](?::(\d+))?$/.exec(part);
   if (bracketed !== null && isIPv6(bracketed[1] as string))
     return endpoint(bracketed[1] as string, bracketed[2], part);

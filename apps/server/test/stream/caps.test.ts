@@ -45,7 +45,9 @@ describe('limits for one browser', () => {
     const own = { cookie: await enter(page), origin: page.base };
     const open = Array.from({ length: 20 }, () => dial(own));
     await Promise.all(open.map((socket) => once(socket, 'open')));
-    expect(await closeCode(dial(own))).toBe(1013);
+    const extra = dial(own);
+    const [[message], code] = await Promise.all([once(extra, 'message'), closeCode(extra)]);
+    expect([JSON.parse(String(message)).fault.code, code]).toEqual(['TOO_MANY', 1013]);
     const other = { cookie: await enter(page), origin: page.base };
     const neighbour = dial(other);
     await once(neighbour, 'open');

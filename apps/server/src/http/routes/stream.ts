@@ -1,4 +1,6 @@
+import type { ServerMessage } from '@vivarium/contract';
 import type { SignInSecrets } from '../../auth/secrets.ts';
+import { faultOf } from '../../base/faults.ts';
 import type { Principal } from '../../base/principal.ts';
 import type { RecipeRegistry } from '../../features/recipes/recipe-registry.ts';
 import type { SessionAliases } from '../../storage/session-aliases.ts';
@@ -43,7 +45,10 @@ function routesOf(deps: JobStreamDeps, ofSource: (principal: Principal) => Sourc
   const hide = hideIds(deps.aliases);
   return implementRoutes('stream', {
     'GET /api/stream': (socket, { sessionSecret: secret, principal }) => {
-      if (!sockets.take(secret)) return socket.close(1013, 'too many pages');
+      if (!sockets.take(secret)) {
+        socket.send(JSON.stringify({ type: 'refused', fault: faultOf('TOO_MANY') } satisfies ServerMessage));
+        return socket.close(1013, 'too many pages');
+      }
       socket.once('close', () => sockets.give(secret));
       new PageSocket({
         socket,

@@ -121,6 +121,7 @@ export const en = {
     'This server cannot read encrypted backups. Run this command on a machine that has the backup and the secret key. It shows a preview before writing.',
   'subtree.path': 'Subtree path',
   'subtree.slash': 'The path must start with /.',
+  'subtree.missing': ({ path }) => `This backup does not contain ${path}. Check the spelling.`,
   'subtree.choose': 'Choose from the znodes changed since this backup',
   'subtree.review': 'Review…',
   'folder.effect':

@@ -2,10 +2,13 @@ import { useQuery } from '@tanstack/react-query';
 import { Link, useNavigate } from '@tanstack/react-router';
 import { backupMoment } from '@vivarium/contract';
 import { useState } from 'react';
+import { backedUpPathMutation } from '../../shared/api/backups.ts';
 import { restoreWarningsQuery } from '../../shared/api/past.ts';
+import { useSubmit } from '../../shared/api/use-submit.ts';
 import { Copyable, useLocalText } from '../../shared/health/finding-parts.tsx';
 import { currentEnsemble } from '../../shared/http/address.ts';
 import { formatTimestamp } from '../../shared/i18n/format.ts';
+import { escapeInvisible } from '../../shared/path.ts';
 import { useWriteDisabledReason } from '../../shared/stores/disabled-reason.ts';
 import { Button, SegmentedControl } from '../../shared/ui/button.tsx';
 import { Dialog, DialogActions, dialogCss } from '../../shared/ui/dialog.tsx';
@@ -55,7 +58,11 @@ function IntoEnsemble({ backup, onClose }: WayProps) {
   const isPath = path.startsWith('/');
   const disabledReason = useWriteDisabledReason('edit');
   const at = backupMoment(backup.id);
-  const review = () => void navigate({ ...TREE, search: { at, path, restore: '1' } });
+  const [missing, setMissing] = useState<string | null>(null);
+  const { submit, isPending } = useSubmit(backedUpPathMutation);
+  const onSuccess = (exists: boolean) =>
+    exists ? navigate({ ...TREE, search: { at, path, restore: '1' } }) : setMissing(path);
+  const review = () => void submit({ id: backup.id, path }, { onSuccess });
   return (
     <Form className={dialogCss.form} onSubmit={review}>
       <p>{t('subtree.effect')}</p>
@@ -66,6 +73,11 @@ function IntoEnsemble({ backup, onClose }: WayProps) {
         value={typed}
         onText={setTyped}
       />
+      {missing === path ? (
+        <p className="caution" role="alert">
+          {t('subtree.missing', { path: escapeInvisible(path) })}
+        </p>
+      ) : null}
       <p className={dialogCss.note}>
         {path === '' || isPath ? null : <>{t('subtree.slash')} </>}
         <Link {...TREE} search={{ at, only: 'differences' }}>
@@ -74,7 +86,7 @@ function IntoEnsemble({ backup, onClose }: WayProps) {
       </p>
       {disabledReason === null ? null : <Callout tone="caution" title={disabledReason} />}
       <DialogActions onCancel={onClose}>
-        <Button type="submit" variant="primary" disabled={!isPath}>
+        <Button type="submit" aria-disabled={isPending} variant="primary" disabled={!isPath}>
           {t('subtree.review')}
         </Button>
       </DialogActions>

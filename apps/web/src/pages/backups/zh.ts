@@ -120,6 +120,7 @@ export const zh: Record<keyof typeof en, Message> = {
     '此服务器无法读取加密的备份。请在同时有备份和私钥的机器上运行以下命令，它会先显示预览再写入。',
   'subtree.path': '子树的路径',
   'subtree.slash': '路径须以 / 开头。',
+  'subtree.missing': ({ path }) => `此备份中没有 ${path}，请检查拼写。`,
   'subtree.choose': '从此后有变化的 znode 中选择',
   'subtree.review': '审阅…',
   'folder.effect':

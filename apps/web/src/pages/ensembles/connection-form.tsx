@@ -42,10 +42,15 @@ export function ConnectionForm({ saved, servers = '' }: ConnectionFormProps) {
   const [keep, setKeep] = useState(saved?.secrets.map(({ kind }) => kind) ?? []);
   const read = useUnderstood(typed.route === 'kube' ? '' : typed.servers, typed.isTls);
   const fields = { ...typed, isTls: typed.isTls || read?.isTls === true };
-  const form: FormState = { fields, change: (changed) => setTyped((before) => ({ ...before, ...changed })) };
   const kube = useKubeChoices(typed);
   const sent = { ...fields, ...kube.chosen };
   const { submit, isPending, data: result, fault, reset } = useSubmit(saveEnsembleMutation);
+  const change: FormState['change'] = (changed) => {
+    // The failure was that of another address.
+    if ('servers' in changed || 'route' in changed || 'ssh' in changed) reset();
+    setTyped((before) => ({ ...before, ...changed }));
+  };
+  const form: FormState = { fields, change };
   const save = (trusted: string[]): void =>
     void submit(saved === undefined ? bodyOf(sent) : { ...bodyOf(sent), name: saved.name, keep, trusted }, {
       onSuccess({ name }) {

@@ -27,6 +27,16 @@ export const backedUpNodeQuery = (id: string, path: string) =>
     gcTime: 0,
   });
 
+/** Whether a backup has a znode, even one that the user may not read. */
+export const backedUpPathMutation = mutationOptions({
+  mutationFn: ({ id, path }: { id: string; path: string }) =>
+    get('/api/tree/access', { path, at: backupMoment(id) }).then(
+      () => true,
+      // The review explains any other failure.
+      (error: unknown) => faultOf(error).code !== 'NONODE',
+    ),
+});
+
 /** Shows the list that a change has returned. A poll that is still under way would replace it with an older one. */
 async function show(view: BackupsView, _body: unknown, _: unknown, { client }: MutationFunctionContext) {
   await client.cancelQueries({ queryKey: backupsQuery.queryKey });

@@ -74,6 +74,7 @@ export const en = {
   took: ({ ms }) => `${ms} ms`,
   'fix.resolve':
     'This host name does not resolve to an allowed address. Check the spelling and your DNS settings.',
+  'fix.ownPort': 'This is the dashboard’s own port. Enter ZooKeeper’s client port, which is usually 2181.',
   'fix.srvr':
     'No response to srvr. Check the port and firewall, and make sure that srvr is in 4lw.commands.whitelist.',
   fine: 'The server is responding.',

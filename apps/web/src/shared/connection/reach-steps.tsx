@@ -21,6 +21,13 @@ export function ReachSteps({ host, steps, place }: ReachStepsProps) {
   );
 }
 
+/** Whether an address is that of this dashboard, which the server refuses to connect to. */
+function isDashboard(host: string): boolean {
+  return ['localhost', '127.0.0.1', '[::1]', location.hostname].some(
+    (name) => host === `${name}:${location.port}`,
+  );
+}
+
 function Step({
   host,
   place,
@@ -43,7 +50,7 @@ function Step({
       ) : (
         <span>
           {problem === undefined ? (
-            t(step === 'resolve' ? 'fix.resolve' : 'fix.srvr')
+            t(step !== 'resolve' ? 'fix.srvr' : isDashboard(host) ? 'fix.ownPort' : 'fix.resolve')
           ) : (
             <ProblemText server={host} problem={problem} place={place} />
           )}

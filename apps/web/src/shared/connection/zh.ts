@@ -71,6 +71,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'step.permissions': '权限',
   took: ({ ms }) => `${ms} ms`,
   'fix.resolve': '该主机名没有解析到允许访问的地址。请检查拼写和 DNS。',
+  'fix.ownPort': '这是控制台自己的端口。请填写 ZooKeeper 的客户端端口，通常是 2181。',
   'fix.srvr': 'srvr 没有响应。请检查端口和防火墙，以及 srvr 是否在 4lw.commands.whitelist 中。',
   fine: '服务器有响应。',
   connectTo: '添加为连接…',

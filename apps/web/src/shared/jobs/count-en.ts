@@ -7,7 +7,7 @@ export const en = {
   'count.owners': 'sessions own the ephemerals',
   'count.watches': 'watches may fire',
   'count.bytes': 'bytes of data',
-  'count.hidden': 'unreadable',
+  'count.hidden': 'unreadable or masked',
   'count.undoable': 'undoable',
   'count.deleted': 'deleted',
   'count.gone': 'already deleted',

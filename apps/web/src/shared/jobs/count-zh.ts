@@ -7,7 +7,7 @@ export const zh = {
   'count.owners': '所属会话',
   'count.watches': '可能触发的 watch',
   'count.bytes': '数据字节',
-  'count.hidden': '不可读',
+  'count.hidden': '不可读或值已隐藏',
   'count.undoable': '可撤销',
   'count.deleted': '已删除',
   'count.gone': '此前已删除',

@@ -1,9 +1,10 @@
 import type { UseMutationOptions } from '@tanstack/react-query';
-import type { JobItem, JobResult, JobView } from '@vivarium/contract';
+import type { Fault, JobItem, JobResult, JobView } from '@vivarium/contract';
 import { useEffect, useRef, useState } from 'react';
 import { fetchJobItems } from '../api/jobs.ts';
 import { undoneWrites } from '../api/undo.ts';
 import { type Submission, type SubmitOptions, useSubmit } from '../api/use-submit.ts';
+import { ApiFault } from '../http/fault.ts';
 import { useStore } from '../store.ts';
 import { noteJob, useStream } from '../stores/stream-store.ts';
 import { isComplete } from './outcome.ts';
@@ -61,6 +62,12 @@ const AGAIN_MS = 1_000;
  * resumed.
  */
 export function useJobItems(job: JobView | undefined): readonly JobItem[] {
+  return useJobResults(job).items;
+}
+
+/** Like `useJobItems`, with the reason why the server refuses them, such as a missing permission. */
+export function useJobResults(job: JobView | undefined): { items: readonly JobItem[]; fault: Fault | null } {
+  const [refusal, setRefusal] = useState<{ readonly of: string; readonly fault: Fault } | null>(null);
   const [held, setHeld] = useState<{ readonly of: string; readonly items: readonly JobItem[] } | null>(null);
   // Key the cached results by start time too, because a resumed job reports all its results again.
   const of = job === undefined ? '' : `${job.id} ${job.startedAtMs}`;
@@ -76,9 +83,11 @@ export function useJobItems(job: JobView | undefined): readonly JobItem[] {
       (page) => {
         if (isCurrent && page.items.length > 0) setHeld({ of, items: [...items, ...page.items] });
       },
-      () => {
+      (error: unknown) => {
+        if (!isCurrent) return;
+        if (error instanceof ApiFault && !error.isTransient) return setRefusal({ of, fault: error.fault });
         // Retry with a timer: a finished job sends no more updates that would trigger another fetch.
-        if (isCurrent) again = setTimeout(() => setFailures(failures + 1), AGAIN_MS);
+        again = setTimeout(() => setFailures(failures + 1), AGAIN_MS);
       },
     );
     return () => {
@@ -86,5 +95,5 @@ export function useJobItems(job: JobView | undefined): readonly JobItem[] {
       clearTimeout(again);
     };
   }, [id, of, items, listed, failures]);
-  return items;
+  return { items, fault: refusal?.of === of && items.length < listed ? refusal.fault : null };
 }

@@ -9,8 +9,8 @@ import { type Subscription, subscriptionOf } from './subscription.ts';
 import { shownByView } from './znode-view.ts';
 
 const BACKOFF_MS = [1_000, 2_000, 4_000, 8_000, 16_000];
-/** Refusals that end when an administrator corrects the configuration. */
-const CORRECTABLE_CODES: readonly string[] = ['START_FAILED', 'NO_RIGHT', 'NOT_FOUND'];
+/** Refusals that end when an administrator corrects the configuration, or when the user closes another tab. */
+const CORRECTABLE_CODES: readonly string[] = ['START_FAILED', 'NO_RIGHT', 'NOT_FOUND', 'TOO_MANY'];
 /** One socket can fail because the server stopped right after it sent the ticket. */
 const BLOCKED_AFTER = 2;
 /** Shortest time between two reports of what the page shows, ms. The server limits the rate of messages. */
@@ -161,7 +161,7 @@ export class StreamSession {
   }
 
   #receive(message: ServerMessage): void {
-    this.#failures = 0;
+    if (message.type !== 'refused') this.#failures = 0;
     const nowMs = Date.now();
     if (message.type === 'pong') {
       this.#currentAtMs = this.#pingedAtMs ?? this.#currentAtMs;

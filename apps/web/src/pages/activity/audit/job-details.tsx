@@ -6,7 +6,8 @@ import { JobProgress } from '../../../shared/jobs/job-progress.tsx';
 import { JobReport } from '../../../shared/jobs/job-report.tsx';
 import { hasPlan, isPreview } from '../../../shared/jobs/plan-counts.ts';
 import { PlanView } from '../../../shared/jobs/plan-view.tsx';
-import { useJobItems } from '../../../shared/jobs/use-job.ts';
+import { useJobResults } from '../../../shared/jobs/use-job.ts';
+import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 
 /** Shows a job's progress and buttons, and its plan or its results. */
 export function JobDetails({ job }: { readonly job: JobView }) {
@@ -32,11 +33,15 @@ function PlannedJob({ job }: { readonly job: JobView }) {
 }
 
 function ReadingJob({ job }: { readonly job: JobView }) {
-  const items = useJobItems(job);
+  const { items, fault } = useJobResults(job);
   return (
     <>
       <JobProgress job={job} />
-      <ItemList job={job} items={items} mark={job.kind === 'search' ? (job.query ?? '') : ''} />
+      {fault === null ? (
+        <ItemList job={job} items={items} mark={job.kind === 'search' ? (job.query ?? '') : ''} />
+      ) : (
+        <FaultNote fault={fault} />
+      )}
     </>
   );
 }

@@ -18,7 +18,7 @@ export const en = {
   'tree.onlyDifferences': 'Only differences',
   comparing: 'Comparing…',
   'backup.inexact': ({ zxid }) =>
-    `Clients kept writing during this backup, which started at zxid ${zxid}. Related znodes may be inconsistent with each other.`,
+    `This backup is not a point-in-time snapshot. If clients wrote after it started at zxid ${zxid}, related znodes may be inconsistent with each other.`,
   'restore.subtree': 'Restore with all descendants…',
   node: 'Znode',
   'node.version': ({ version, age }) => `version ${version}, written ${age} before the time shown`,

@@ -18,7 +18,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'tree.onlyDifferences': '只看差别',
   comparing: '正在比较…',
   'backup.inexact': ({ zxid }) =>
-    `此备份从 zxid ${zxid} 开始读取，其间客户端仍在写入，相互关联的 znode 可能不一致。`,
+    `此备份不是某一时刻的快照。它从 zxid ${zxid} 开始读取，如果其间有客户端写入，相互关联的 znode 可能不一致。`,
   'restore.subtree': '连同所有下级节点恢复…',
   node: 'Znode',
   'node.version': ({ version, age }) => `版本 ${version}，写入于所示时刻的 ${age}前`,

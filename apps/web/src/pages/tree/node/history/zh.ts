@@ -25,7 +25,7 @@ export const zh: Record<keyof typeof en, Message> = {
   backup: '备份中的值',
   'backup.loading': '正在加载备份…',
   'backup.missing': '此备份中没有这个节点。',
-  'backup.masked': '此值已脱敏。如需查看或恢复，请打开此备份中的节点树。',
+  'backup.masked': '此值已隐藏。如需查看或恢复，请打开此备份中的节点树。',
   'backup.then': ({ version }) => `备份中（v${version}）`,
   'backup.now': '当前',
   current: '节点当前就是这个值。',
