@@ -256,22 +256,26 @@ const eventEntry = Type.Object(
   noExtraKeys,
 );
 
-/** Ephemeral znodes of one session that were removed together, with the session's end and its effects. */
+/** The end of a session, with the ephemeral znodes that were seen to be removed, and the effects. */
 const sessionEndEntry = Type.Object(
   {
     kind: Type.Literal('sessionEnd'),
-    /** Time of the removal. Without the tap, the end of the session is noticed later. */
+    /** Time of the removal. If none was seen, the time at which the end was noticed. */
     atMs: wallMs,
     /** The closing transaction; null without the tap. */
     zxid: orNull(hex64),
     client: activityClient,
     /**
-     * `disconnected`: the members no longer list the client, but the cause is unknown. Null if nothing shows that the
+     * `unknown`: the members no longer list the session, and nothing shows why. Null if nothing shows that the
      * session has ended, so that a client may have deleted the znodes.
      */
-    how: orNull(Type.Union([Type.Literal('expired'), Type.Literal('closed'), Type.Literal('disconnected')])),
-    /** Set if the expiry was noticed so late that the client may have deleted the znode shortly before it. */
-    mayPrecedeEnd: Type.Optional(Type.Literal(true)),
+    how: orNull(Type.Union([Type.Literal('expired'), Type.Literal('closed'), Type.Literal('unknown')])),
+    /** Set if polling found the end: it happened between this time and `atMs`. */
+    endedAfterMs: Type.Optional(wallMs),
+    /** For an unknown cause: the number of expiries that the leader counted around that time. */
+    leaderCount: Type.Optional(Type.Integer()),
+    /** Set if each session was seen connected but silent, and was gone after its deadline. */
+    wasSilent: Type.Optional(Type.Literal(true)),
     /** Number of removed znodes. Without the tap, it includes only those whose owner had been read. */
     removed: Type.Integer(),
     /** The first of those znodes. */

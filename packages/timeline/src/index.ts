@@ -112,5 +112,17 @@ export {
   type ReasonTexts,
   type StorageAction,
 } from './reason/reason.ts';
+export {
+  currentSessionEnds,
+  type EndedSession,
+  type ExpiryCount,
+  expiriesAround,
+  type SessionEnd,
+  type SessionEndCause,
+  sessionsOf,
+} from './sessions/session-end.ts';
+export { SessionFold, type SessionRecords } from './sessions/session-fold.ts';
+export { ENDED_TOGETHER_MS, SLOW_REPLY_MS } from './sessions/session-times.ts';
+export { hasMissedHeartbeat, isNearExpiry, silenceMs } from './sessions/silence.ts';
 export { readHighestTotal, upgradeObservation, upgradeReason, upgradeRecovery } from './stored/upgrade.ts';
 export { violations } from './trace.ts';

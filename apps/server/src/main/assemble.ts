@@ -77,7 +77,7 @@ export async function assembleServices(options: AssembleOptions, shared: SharedS
 
   const eventLog = stack.use(await EventLog.open(state.dir, wallMs));
   const notices = stack.use(new MemberNotices({ hub, viewModel }));
-  const readers = openReaders(context);
+  const readers = openReaders(context, eventLog);
   const guard = await openGuard(writing, options, shared.locks, readers);
   const { writes, undo } = guard;
   await moves.load({ audit, isUndone: (id) => undo.isUndone(id), wallMs }, shared.team !== null);

@@ -1,5 +1,6 @@
 import type { RecipeView } from '@vivarium/contract';
 import { isWithin } from '@vivarium/jute';
+import { repeat } from '@vivarium/observe';
 import { ApplicationRegistry } from '../features/applications/application-registry.ts';
 import { LoadMeter } from '../features/load/load-meter.ts';
 import { openOutline } from '../features/outline/open-outline.ts';
@@ -12,6 +13,7 @@ import { SessionRegistry } from '../features/sessions/session-registry.ts';
 import { TreeOwners } from '../features/sessions/tree-owners.ts';
 import type { HealthEngine } from '../health/engine/engine.ts';
 import type { EventLog } from '../history/activity/store/event-log.ts';
+import { sessionEndStore } from '../history/activity/store/session-end-store.ts';
 import { actionNotice } from '../history/notices/action-notice.ts';
 import type { MemberNotices } from '../history/notices/member-notices.ts';
 import { NoticeRecorder } from '../history/notices/notices.ts';
@@ -30,7 +32,7 @@ import { openIndex } from './open-index.ts';
 export type Readers = ReturnType<typeof openReaders>;
 
 /** Creates the services that read the tree, and recognise recipes (such as locks) and applications (such as Kafka). */
-export function openReaders(context: EnsembleContext) {
+export function openReaders(context: EnsembleContext, eventLog: EventLog) {
   const { stack, hub, source, state, masks, aliases, wallMs, declaredApplications: declared } = context;
   const { znodes, transactions, status } = source;
   const { tree } = source.writer;
@@ -42,7 +44,7 @@ export function openReaders(context: EnsembleContext) {
     isMasked: masks.past.isMasked,
     catchUp: () => znodes.currentReplica(),
   });
-  const sessionEnds = new SessionEnds(source);
+  const sessionEnds = openSessionEnds(context, eventLog);
   const { endOf, departureOf } = explainLosses(sessionEnds, aliases, () => observation.latest());
   const aliasOf = (owner: bigint) => aliases.of(owner);
   const applications = stack.use(
@@ -80,6 +82,13 @@ export function openReaders(context: EnsembleContext) {
     names: new NameFinder(openNameListing(context, index), replica),
     largest: new LargestNodesList({ replica, counts: () => transactions.counts, wallMs }),
   };
+}
+
+function openSessionEnds({ stack, source, wallMs }: EnsembleContext, eventLog: EventLog): SessionEnds {
+  const ends = new SessionEnds(source, sessionEndStore(eventLog), wallMs);
+  stack.defer(() => ends.step());
+  stack.defer(repeat(1_000, () => ends.step()));
+  return ends;
 }
 
 function openNameListing({ stack, hub }: EnsembleContext, index: TreeIndex): NameListing {

@@ -156,6 +156,17 @@ it('lists the problems of applications below a missing leader, or below a cause 
   expect(viewOf([...findings, staged('no-leader')]).verdict.now).toBe(1);
 });
 
+it.each([
+  [-240_000, false],
+  [-1_000, true],
+])('ties an expiry at %i ms to an outage that began at -5,000 ms: %s', (sinceMs, isSymptom) => {
+  const findings = [
+    staged('no-leader', undefined, { sinceMs: -5_000 }),
+    staged('session-expired', undefined, { sinceMs }),
+  ];
+  expect(outline(findings).includes('  session-expired')).toBe(isSymptom);
+});
+
 it('counts and mutes the parts of one event together', () => {
   const parts = [1, 2, 3].map((n) =>
     staged('session-expired', undefined, { ...aboutClient(`10.1.0.${n}`), partOf: 'many' }),

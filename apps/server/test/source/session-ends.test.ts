@@ -1,65 +1,80 @@
 import { expect, it } from 'vitest';
-import type { CollectorDeps, Follow } from '../../src/health/engine/collector.ts';
-import { sessionEnds } from '../../src/health/facts/session-ends.ts';
-import { readOnce } from '../health/rule-bench.ts';
+import type { LoggedEvent } from '../../src/history/activity/store/event-log.ts';
+import { sessionRecordsIn } from '../../src/history/activity/store/session-end-store.ts';
+import { upgradeEvent } from '../../src/storage/upgrade/events.ts';
 import { endsBench } from './ends-bench.ts';
 
 /** Negative as a signed number, like the ids of members above 127. */
 const ID = 0xf000_0000_0000_0001n;
 
-it.each(['tap', 'member'] as const)(
-  'prefers the cause from the %s to an inferred one, in either order',
-  (source) => {
-    const bench = endsBench();
-    bench.ends.inferExpiry(ID);
-    expect(bench.ends.endOf(ID)).toBe('expired');
-    bench[source](ID, 'closed');
-    bench.ends.inferExpiry(ID);
-    expect(bench.ends.endOf(ID)).toBe('closed');
-  },
-);
+/** Polls a session that is connected but silent at 25 s, and gone at 40 s. */
+function silentSession(counted: number | null) {
+  let nowMs = 25_000;
+  const answers = [0, counted].map((n) => ({ outcome: 'text', text: `zk_stale_sessions_expired\t${n}\n` }));
+  const mntr = () => (counted === null ? null : answers[Number(nowMs > 25_000)]);
+  const bench = endsBench({}, { wallMs: () => nowMs, mntr });
+  bench.list([[ID, 30]]);
+  bench.ends.step();
+  nowMs = 40_000;
+  bench.list([]);
+  bench.ends.step();
+  return bench;
+}
 
-it('announces once a client that two whole answers to cons lack, with its cause if that is known', () => {
-  const { ends, cons } = endsBench();
-  const left: unknown[] = [];
-  ends.listen((session, how) => left.push(`${session} ${how}`));
-  cons([1n, 2n, 4n]);
-  cons([]);
-  cons([], false);
-  ends.inferExpiry(2n);
-  cons([4n]);
-  cons([4n]);
-  expect(left).toEqual(['1 null', '2 expired']);
-  expect(ends.timeoutOf(1n)).toBe(30_000);
+it.each([
+  [1, 'expired'],
+  [null, 'expired'],
+  [0, 'unknown'],
+])('calls a silent session that is gone after its deadline, with %s counted, %s', (counted, how) => {
+  const { ends } = silentSession(counted);
+  expect(ends.records.ends).toMatchObject([
+    { how, evidence: ['dump', 'deadline', 'silence'], count: 1, clients: [{ host: '10.0.0.7' }] },
+  ]);
+  expect(ends.unheardAt(ID, 31_000)?.host).toBe('10.0.0.7');
+});
+
+it.each(['tap', 'member'] as const)('replaces a polled cause with that from the %s', (source) => {
+  const bench = silentSession(1);
+  bench[source](ID, 'closed');
+  expect(bench.ends.endOf(ID)).toBe('closed');
+  bench.ends.step();
+  expect(bench.added.flatMap(({ ends }) => ends)).toMatchObject([
+    { revision: 1, how: 'expired', count: 1 },
+    { revision: 2, count: 0 },
+    { revision: 1, how: 'closed', evidence: [source], count: 1 },
+  ]);
+});
+
+it('takes the cause from a log line, and continues from the stored records after a restart', () => {
+  const { ends, added } = silentSession(0);
+  ends.readLoggedExpiries([ID]);
+  ends.step();
+  const stored = { ends: added.flatMap((each) => each.ends), expiries: [] };
+  const restarted = endsBench({}, { stored, wallMs: () => 50_000 }).ends;
+  expect(restarted.records.ends).toEqual(ends.records.ends);
+  expect(restarted.records.ends).toMatchObject([
+    { how: 'expired', evidence: expect.arrayContaining(['log']) },
+  ]);
 });
 
 it('keeps an ended owner of ephemeral znodes however many short sessions follow', () => {
   const { ends, tap } = endsBench({ 1: ['/a'] });
   for (let id = 1n; id < 11_000n; id += 1n) tap(id, 'expired');
+  ends.step();
   expect(ends.owners()?.ended).toMatchObject([{ session: 1n, paths: ['/a'] }]);
+  expect(ends.records.ends.filter(({ isOwn }) => !isOwn).map(({ count }) => count)).toEqual([
+    5_000, 5_000, 998,
+  ]);
 });
 
-it.each([
-  { reported: null, counted: 1, how: 'expired' },
-  { reported: null, counted: 0, how: null },
-  { reported: 'closed', counted: 1, how: 'closed' },
-  { reported: 'expired', counted: 0, how: 'expired' },
-] as const)('agrees with Health on a silent session: tap $reported, $counted counted', async (given) => {
-  const { ends, tap } = endsBench();
-  const source = { writer: { clients: { own: { sessions: { expired: [] } } } } };
-  const facts = new Map<string, unknown>();
-  const follow = (({ name }) =>
-    () => ({ value: facts.get(name) })) as Follow;
-  const reader = sessionEnds.open({ source, sessionEnds: ends } as unknown as CollectorDeps, follow);
-  const read = (atMs: number, sessions: object[], expired: number) => {
-    const metrics = { zk_server_state: 'leader', zk_stale_sessions_expired: String(expired) };
-    facts.set('sessions', { expiriesAtMs: atMs, sessions });
-    facts.set('mntr', [{ member: { address: 'one' }, atMs, value: new Map(Object.entries(metrics)) }]);
-    return readOnce(reader, { nowMs: atMs, pace: 'watched' });
-  };
-  await read(25_000, [{ id: ID, address: 'app:1', timeoutMs: 30_000, expiresMs: 30_000, ephemerals: [] }], 0);
-  if (given.reported !== null) tap(ID, given.reported);
-  const { value } = await read(40_000, [], given.counted);
-  expect([ends.endOf(ID), value?.confirmed.length]).toEqual([given.how, given.how === 'expired' ? 1 : 0]);
-  expect(ends.unheardAt(ID, 31_000)?.address).toBe('app:1');
+it('converts the session lines of 0.8.0, in which closed also meant unknown', () => {
+  const lines = [
+    { atMs: 9_000, kind: 'sessionEnded', session: '0x5', how: 'closed', seenAtMs: 4_000 },
+    { atMs: 9_000, kind: 'sessionCause', session: '0x6', how: 'expired', timeoutMs: 4_000 },
+    { atMs: 9_500, kind: 'sessionEnded', session: '0x6', how: 'closed' },
+  ];
+  expect(sessionRecordsIn(lines.map(upgradeEvent) as unknown as LoggedEvent[]).ends).toMatchObject([
+    { how: 'unknown', fromMs: 4_000, atMs: 9_000, clients: [{ sessions: ['0x5'] }] },
+    { how: 'expired', clients: [{ sessions: ['0x6'], timeoutMs: 4_000 }] },
+  ]);
 });

@@ -1,4 +1,4 @@
-import { hostOf, type NoticeFacts, type RecipeReign, type TxnView } from '@vivarium/contract';
+import type { NoticeFacts, RecipeReign, TxnView } from '@vivarium/contract';
 import type { SessionEnds } from '../../source/sessions/session-ends.ts';
 import type { SessionAliases } from '../../storage/session-aliases.ts';
 
@@ -37,7 +37,7 @@ export function explainLosses(
     const id = aliases.idOf(session);
     const unheard = id === null ? null : ends.unheardAt(id, atMs);
     const how = endOf({ path, session, token: NO_TOKEN })?.how ?? (unheard && 'silent');
-    return { ...(how && { how }), ...(unheard?.address ? { host: hostOf(unheard.address) } : {}) };
+    return { ...(how && { how }), ...(unheard?.host ? { host: unheard.host } : {}) };
   };
   return { endOf, departureOf };
 }

@@ -1,6 +1,6 @@
 import { grouped } from '@vivarium/base';
 import type { Finding, FindingSubject } from '@vivarium/contract';
-import { APPLICATIONS, type CauseScope, EXPLANATIONS, type Explanation } from './causes.ts';
+import { APPLICATIONS, type CauseScope, EXPIRIES, EXPLANATIONS, type Explanation } from './causes.ts';
 import { type HealthCheck, isFiring } from './checks.ts';
 import { isWorse, worstFirst } from './levels.ts';
 import { localizeCommon } from './localize.ts';
@@ -112,6 +112,9 @@ function reaches(
   if (scope === 'application') return subject.application === symptom.finding.subject.application;
   // An application that was broken before ZooKeeper failed, or went out of sight, will still be broken afterwards.
   if (symptom.finding.subject.application !== undefined && symptom.sinceMs < cause.sinceMs) return false;
+  // These two causes are found from the expiry itself, so they are never dated before it.
+  const isOfExpiry = ['timeout-capped', 'session-expired'].includes(cause.finding.rule);
+  if (isAmong(symptom, EXPIRIES, scope) && !isOfExpiry && symptom.sinceMs < cause.sinceMs) return false;
   if (scope === 'ensemble' || scope === 'quorum') return true;
   if (subject.kind === 'ensemble' && cause.found.isSummary !== true && membersOut !== 1) return false;
   const names = cause.found.someOf?.names ?? namesOf(subject);

@@ -45,12 +45,8 @@ const REFUSED: readonly RuleName[] = [
 ];
 const FAILED_HANDSHAKES = 'server-refusals:unsuccessful_handshake';
 const OWN_HOST = 'host-connections:own-host';
-const CUT_OFF: readonly RuleName[] = [
-  'silent-session',
-  'stale-owner',
-  'session-expired',
-  'log-warnings:session-expired',
-];
+export const EXPIRIES: readonly RuleName[] = ['session-expired', 'log-warnings:session-expired'];
+const CUT_OFF: readonly RuleName[] = ['silent-session', 'stale-owner', ...EXPIRIES];
 
 const hasExpired = ({ value, subject }: Finding): boolean => subject.kind === 'member' && (value ?? 0) < 0;
 const needsAction = ({ level }: Finding): boolean => level !== 'advice';
@@ -174,11 +170,6 @@ export const EXPLANATIONS: readonly Explanation[] = [
   { causes: ['quota'], symptoms: ['repeated-warning:quota-exceeded'], scope: 'ensemble' },
   { causes: [FAILED_HANDSHAKES], symptoms: ['log-warnings:tls-failed'], scope: 'ensemble' },
   { causes: ['repeated-warning:unknown-request'], symptoms: ['reconnect-loop'], scope: 'ensemble' },
-  {
-    causes: ['repeated-warning:login-failed', 'repeated-warning:fips'],
-    symptoms: ['session-expired:closed-by-member'],
-    scope: 'ensemble',
-  },
   { causes: ['no-purge'], symptoms: ['log-warnings:purge-off'], scope: 'ensemble' },
 
   // Every attempt to open a session leaves a connection behind, because it waits for a commit.

@@ -29,8 +29,16 @@ export interface ConnectStep {
   readonly outstanding: number;
 }
 
-/** When a member starts or stops all clients move, so the steps start again. */
-const stepsWithin = (name: string, windowMs: number, apartMs: number): Collector<readonly ConnectStep[]> => ({
+/**
+ * No step spans a member's restart or an election, because all of its clients reconnect then.
+ * @param isTotal whether the steps are added up over the ensemble, so that they must start again for all members
+ */
+const stepsWithin = (
+  name: string,
+  windowMs: number,
+  apartMs: number,
+  isTotal = true,
+): Collector<readonly ConnectStep[]> => ({
   name,
   cost: 'none',
   open(_, follow) {
@@ -40,14 +48,13 @@ const stepsWithin = (name: string, windowMs: number, apartMs: number): Collector
       everyMs: 0,
       read({ nowMs }) {
         const { value: answers = [], gaps = [] } = metrics();
-        const uptime = (of: Metrics): number => metric(of, 'uptime') ?? 0;
-        const isSteady =
-          answers.length === samples.series.size &&
-          answers.every(({ member, value }) => {
-            const old = samples.of(member.address).at(-1);
-            return old !== undefined && uptime(value) >= uptime(old.value);
-          });
-        if (!isSteady) for (const address of samples.series.keys()) samples.forget(address);
+        const steady = answers.flatMap((answer) => {
+          const old = samples.of(answer.member.address).at(-1);
+          return old === undefined || hasRestarted(old, answer) ? [] : answer.member.address;
+        });
+        const isSteady = steady.length === answers.length && steady.length === samples.series.size;
+        for (const address of samples.series.keys())
+          if (isTotal ? !isSteady : !steady.includes(address)) samples.forget(address);
         const steps = answers.flatMap(({ member, atMs, value }) =>
           samples.add({ atMs, value }, member.address).flatMap((answer, index, series) => {
             const old = series[index - 1];
@@ -62,8 +69,16 @@ const stepsWithin = (name: string, windowMs: number, apartMs: number): Collector
 
 /** The connection attempts of the last minute. */
 export const connects = stepsWithin('mntr-connects', 60_000, 0);
+/** Like `connects`, but a member keeps its steps while others restart. */
+export const memberConnects = stepsWithin('mntr-member-connects', 60_000, 0, false);
 /** Like `connects`, in coarser steps and for long enough to hold several events that come once a minute. */
 export const pastConnects = stepsWithin('mntr-past-connects', 200_000, 5_000);
+
+/** Whether a member's uptime is closer to the time since the older answer than to the sum of both. An election resets it. */
+function hasRestarted(old: TimedSample<Metrics>, { atMs, value }: TimedSample<Metrics>): boolean {
+  const [before, now] = [metric(old.value, 'uptime'), metric(value, 'uptime')];
+  return before !== null && now !== null && now < Math.max(before, atMs - old.atMs + before / 2);
+}
 
 function stepOf(
   member: MemberIdentity,

@@ -35,7 +35,7 @@ export interface ClientTraffic {
   readonly failures: number;
   /** Whether its last operation was a successful write in any of the last 15 answers. */
   readonly hasWritten: boolean;
-  /** Number of different connections that the session had in the recent answers of all members. */
+  /** Number of different connections that the session had in the recent answers, without those that a member's stop ended. */
   readonly connections: number;
 }
 
@@ -43,6 +43,8 @@ type Answer = TimedSample<readonly ConnectionLine[]>;
 
 interface MemberSamples {
   readonly member: MemberIdentity;
+  /** When it last started to serve. */
+  readonly servingMs: number;
   readonly answers: readonly Answer[];
   /** For each answer, the sessions whose last operation was a successful write. */
   readonly writers: readonly TimedSample<ReadonlySet<bigint>>[];
@@ -69,11 +71,13 @@ export const traffic: Collector<readonly ClientTraffic[]> = {
           samples.forget(address);
           writers.forget(address);
         }
+        const { members } = status.viewModel.view();
         const series = answers.map(({ member, atMs, value }) => {
           const retained = samples.add({ atMs, value }, member.address);
           const wrote = value.flatMap(({ session, lastOp }) => (WRITE.test(lastOp ?? '') ? session : []));
           return {
             member,
+            servingMs: members.find(({ id }) => id === member.id)?.condition.sinceMs ?? 0,
             writers: writers.add({ atMs, value: new Set(wrote) }, member.address),
             answers: retained.filter((each) => each.atMs === atMs || atMs - each.atMs >= APART_MS),
           };
@@ -95,6 +99,13 @@ function trafficOf(
 ): ClientTraffic[] {
   const lines = series.flatMap(({ answers }) => answers.flatMap(({ value }) => value));
   const seen = grouped(lines, ({ session }) => session);
+  const interrupted = new Set(
+    series.flatMap(({ answers, servingMs }) =>
+      answers.flatMap(({ value, atMs }, index) =>
+        atMs < servingMs && index < answers.length - 1 ? value : [],
+      ),
+    ),
+  );
   return series.flatMap(({ member, answers, writers }) => {
     const after = answers.at(-1);
     if (after === undefined) return [];
@@ -103,7 +114,7 @@ function trafficOf(
       if (isOwn(session) || isOwnTimeout(timeoutMs)) return [];
       const lines = seen.get(session) ?? [];
       const ops = lines.flatMap(({ lastOp: op }) => (op === null || /^(PING|Heartbeat)$/.test(op) ? [] : op));
-      const connections = new Set(lines.map(({ address }) => address)).size;
+      const connections = new Set(lines.flatMap((each) => (interrupted.has(each) ? [] : each.address))).size;
       const failures = lines.filter(
         ({ lastOp, received }, index) => lastOp === 'NA' && received !== lines[index - 1]?.received,
       ).length;

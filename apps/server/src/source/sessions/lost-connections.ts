@@ -1,3 +1,4 @@
+import { hasMissedHeartbeat } from '@vivarium/timeline';
 import type { MemberReply } from '../four-letter/ask-members.ts';
 import type { ConnectionLine } from '../four-letter/parse-cons.ts';
 
@@ -45,7 +46,8 @@ export class LostConnections {
       const known = earlier.get(session);
       const first = known?.expiresMs === expiresMs ? known : { expiresMs, leftMs: expiresMs - nowMs };
       this.#deadlines.set(session, first);
-      if (this.#last.has(session) || expiresMs - nowMs < first.leftMs / 2) lost.add(session);
+      const deadline = { expiresMs, timeoutMs: first.leftMs };
+      if (this.#last.has(session) || hasMissedHeartbeat(deadline, nowMs)) lost.add(session);
     }
     return lost;
   }

@@ -1,17 +1,24 @@
+import { randomUUID } from 'node:crypto';
+import { hostOf } from '@vivarium/contract';
 import { OpCode } from '@vivarium/jute';
-import type { TxnListener } from '@vivarium/observe';
+import { parseMntr, readNumber, type TxnListener } from '@vivarium/observe';
+import { isNearExpiry, SessionFold, type SessionRecords, SLOW_REPLY_MS } from '@vivarium/timeline';
+import { putNewest } from '../../base/put-newest.ts';
+import { isOwnTimeout } from '../connection/own-sessions.ts';
+import type { MemberReplies, MemberReply } from '../four-letter/ask-members.ts';
 import type { ConnectionLine } from '../four-letter/parse-cons.ts';
+import type { Dump } from '../four-letter/parse-dump.ts';
+import { mergeDumps, timedDump } from '../four-letter/timed-dump.ts';
 import type { LiveSource } from '../source.ts';
+import { unaskedOf } from './unasked-members.ts';
 
 /** The cxid of a closeSession transaction caused by expiry. Clients number their own requests from 1. */
 const NOBODY_ASKED = 0;
-const TIMEOUTS_MAX = 100_000;
-const ENDS_MAX = 10_000;
+const SESSIONS_MAX = 100_000;
 const OWNERS_MAX = 400;
 const PATHS_MAX = 20;
-/** A silence explains a loss from this long before the expiry time that `dump` showed, to this long after it, ms. */
-const EARLY_MS = 3_000;
-const LATE_MS = 60_000;
+/** A recipe notices the loss of a znode within this time, ms. */
+const LOSS_NOTICED_MS = 60_000;
 
 export type End = 'expired' | 'closed';
 
@@ -24,43 +31,81 @@ interface EndedOwner {
   readonly ephemeralCount: number;
 }
 
-/** A session that `dump` shows to be unheard. */
+/** A session that the last `dump` with it showed near its expiry. */
 interface SilentSession {
-  readonly address: string | null;
+  readonly host: string | null;
   readonly expiresMs: number;
 }
 
-/**
- * The record of how sessions ended, by unsigned id. The tap and embedded members report the cause. Without them, an
- * expiry is inferred from `dump` and `mntr`, and `cons` shows only that a client has left.
- */
+export interface SessionEndStore {
+  readonly stored: SessionRecords;
+  add(changed: SessionRecords): void;
+}
+
+/** Feeds the fold of session ends with what other features read, and stores its records. It sends nothing itself. */
 export class SessionEnds {
   readonly #sources: LiveSource;
-  readonly #ends = new Map<bigint, End>();
+  readonly #store: SessionEndStore;
+  readonly #wallMs: () => number;
+  readonly #fold: SessionFold;
   /** Limited separately, so that the sessions of short commands cannot push them out. */
   readonly #owners = new Map<bigint, EndedOwner>();
+  /** Includes the sessions that have ended. */
   readonly #timeouts = new Map<bigint, number>();
-  readonly #unheard = new Map<bigint, SilentSession>();
-  readonly #listeners = new Set<(session: bigint, how: End | null) => void>();
-  readonly #causeListeners = new Set<(session: bigint, how: End) => void>();
-  #connected = new Set<bigint>();
-  #missing: readonly bigint[] = [];
+  readonly #silent = new Map<bigint, SilentSession>();
+  readonly #countedAnswers = new WeakSet<object>();
+  #records: SessionRecords;
   #tappedSinceMs: number | null = null;
 
-  constructor(sources: LiveSource) {
+  constructor(sources: LiveSource, store: SessionEndStore, wallMs: () => number) {
     this.#sources = sources;
+    this.#store = store;
+    this.#wallMs = wallMs;
+    const idPrefix = `${randomUUID().slice(0, 8)}-`;
+    const isOwn = (session: bigint, timeoutMs: number | null): boolean =>
+      this.#isOwn(session) || isOwnTimeout(timeoutMs);
+    this.#fold = new SessionFold({ idPrefix, stored: store.stored, isOwn });
+    this.#records = this.#fold.records;
     sources.transactions.listen({ before: (txn) => this.#onTxn(txn), after() {} });
-    sources.sessions.listen((lines, isWhole) => this.#onConnections(lines, isWhole));
+    sources.sessions.listen((_lines, isWhole, answers) => this.#onConnections(answers, isWhole));
+    sources.sessions.onDump((dumps) => this.#onDumps(dumps));
     sources.status.subscribe((event) => {
-      if (event.type !== 'sessionClosed' || sources.transactions.history !== null) return;
-      this.#noteCause(BigInt(event.session), event.cause);
-      this.#announce(BigInt(event.session));
+      if (event.type === 'sessionOpened')
+        this.#open(BigInt(event.session), hostOf(event.address), event.timeoutMs);
+      if (event.type === 'sessionClosed' && sources.transactions.history === null)
+        this.#fold.report({
+          session: BigInt(event.session),
+          how: event.cause,
+          source: 'member',
+          atMs: wallMs(),
+        });
     });
+  }
+
+  /** The recent records. The object is replaced whenever they change. */
+  get records(): SessionRecords {
+    return this.#records;
+  }
+
+  /** Call about once a second, and before the store closes. */
+  step(): void {
+    const nowMs = this.#wallMs();
+    this.#readExpiryTotals(nowMs);
+    const changed = this.#fold.step(nowMs);
+    if (changed.ends.length + changed.expiries.length === 0) return;
+    this.#records = this.#fold.records;
+    this.#store.add(changed);
+  }
+
+  /** Takes the sessions that the members' logs name as expired. */
+  readLoggedExpiries(sessions: readonly bigint[]): void {
+    for (const session of sessions) this.#fold.readLoggedExpiry(session);
   }
 
   /** Returns null if the session lives, or no data source showed how it ended. */
   endOf(session: bigint): End | null {
-    return this.#ends.get(session) ?? null;
+    const how = this.#fold.causeOf(session);
+    return how === 'unknown' ? null : how;
   }
 
   timeoutOf(session: bigint): number | null {
@@ -69,9 +114,11 @@ export class SessionEnds {
 
   /** Returns the silence of a session that was due to expire at about this time; null if it had none. */
   unheardAt(session: bigint, atMs: number): SilentSession | null {
-    const unheard = this.#unheard.get(session);
-    if (unheard === undefined) return null;
-    return atMs >= unheard.expiresMs - EARLY_MS && atMs <= unheard.expiresMs + LATE_MS ? unheard : null;
+    const silent = this.#silent.get(session);
+    if (silent === undefined) return null;
+    return atMs >= silent.expiresMs - SLOW_REPLY_MS && atMs <= silent.expiresMs + LOSS_NOTICED_MS
+      ? silent
+      : null;
   }
 
   /** Returns the ended owners of ephemeral znodes, oldest first; null if the tap has shown no transaction. */
@@ -84,72 +131,81 @@ export class SessionEnds {
     return { sinceMs: Math.max(sinceMs, oldestMs), ended };
   }
 
-  /** Calls `listener` for each client that leaves while there is no tap. Returns a function that unsubscribes. */
-  listen(listener: (session: bigint, how: End | null) => void): () => void {
-    this.#listeners.add(listener);
-    return () => this.#listeners.delete(listener);
+  #isOwn(session: bigint): boolean {
+    const { writer, status } = this.#sources;
+    return writer.clients.hasOpened(session) || status.ownSessions().includes(session);
   }
 
-  /** Calls `listener` when a source other than the tap shows how a session ended. Returns a function that unsubscribes. */
-  onCause(listener: (session: bigint, how: End) => void): () => void {
-    this.#causeListeners.add(listener);
-    return () => this.#causeListeners.delete(listener);
-  }
-
-  /** Records that a session is unheard, or with null that it was heard again. */
-  noteUnheard(session: bigint, unheard: SilentSession | null): void {
-    if (unheard === null) this.#unheard.delete(session);
-    else keep(this.#unheard, session, unheard, ENDS_MAX);
-  }
-
-  /** Records an inferred expiry. A reported cause takes precedence, whichever comes first. */
-  inferExpiry(session: bigint): void {
-    if (!this.#ends.has(session)) this.#noteCause(session, 'expired');
-  }
-
-  #noteCause(session: bigint, how: End): void {
-    keep(this.#ends, session, how, ENDS_MAX);
-    for (const listener of this.#causeListeners) listener(session, how);
+  #open(session: bigint, host: string | null, timeoutMs: number): void {
+    putNewest(this.#timeouts, session, timeoutMs, SESSIONS_MAX);
+    this.#fold.open(session, host, timeoutMs, this.#wallMs());
   }
 
   #onTxn({ header, body }: Parameters<TxnListener['before']>[0]): void {
     this.#tappedSinceMs ??= header.timeMs;
-    if (body.type === OpCode.createSession)
-      keep(this.#timeouts, header.sessionId, body.timeoutMs, TIMEOUTS_MAX);
-    if (body.type !== OpCode.closeSession) return;
-    const { transactions, writer, status } = this.#sources;
+    if (body.type !== OpCode.createSession && body.type !== OpCode.closeSession) return;
     const session = BigInt.asUintN(64, header.sessionId);
-    const how = header.cxid === NOBODY_ASKED ? 'expired' : 'closed';
-    keep(this.#ends, session, how, ENDS_MAX);
-    const held = transactions.tree?.ephemeralsOf(header.sessionId) ?? [];
-    if (held.length === 0 || writer.clients.hasOpened(session) || status.ownSessions().includes(session))
+    if (body.type === OpCode.createSession) {
+      this.#open(session, null, body.timeoutMs);
       return;
+    }
+    const { transactions } = this.#sources;
+    const how = header.cxid === NOBODY_ASKED ? 'expired' : 'closed';
+    const held = transactions.tree?.ephemeralsOf(header.sessionId) ?? [];
+    const atMs = Math.min(header.timeMs, this.#wallMs());
+    this.#fold.report({ session, how, source: 'tap', atMs, ephemerals: held.length });
+    if (held.length === 0 || this.#isOwn(session)) return;
     const paths = held.slice(0, PATHS_MAX).filter((path) => transactions.reader?.maySee(path) === true);
     const owner: EndedOwner = { session, atMs: header.timeMs, how, paths, ephemeralCount: held.length };
-    keep(this.#owners, session, owner, OWNERS_MAX);
+    putNewest(this.#owners, session, owner, OWNERS_MAX);
   }
 
-  #onConnections(lines: readonly ConnectionLine[], isWhole: boolean): void {
-    const { status, transactions } = this.#sources;
-    for (const { session, timeoutMs } of lines)
-      if (timeoutMs !== null) keep(this.#timeouts, session, timeoutMs, TIMEOUTS_MAX);
-    if (!isWhole || status.hasMemberEvents || transactions.history !== null) return;
-    // A session must be missing from two polls in a row, because clients move between members.
-    const connected = new Set(lines.map(({ session }) => session));
-    for (const session of this.#missing) if (!connected.has(session)) this.#announce(session);
-    this.#missing = [...this.#connected].filter((session) => !connected.has(session));
-    this.#connected = connected;
+  #onConnections({ replies }: MemberReplies<ConnectionLine[]>, isWhole: boolean): void {
+    if (replies.length === 0) return;
+    const connections = replies.flatMap(({ list }) =>
+      // A substring would keep the member's whole answer in memory.
+      list.map(({ session, address, timeoutMs }) => ({
+        session,
+        host: this.#fold.listed.get(session)?.host ?? structuredClone(hostOf(address)),
+        timeoutMs,
+      })),
+    );
+    for (const { session, timeoutMs } of connections) {
+      if (timeoutMs !== null) putNewest(this.#timeouts, session, timeoutMs, SESSIONS_MAX);
+    }
+    const { members } = this.#sources.status.viewModel.view();
+    const leader = members.find(({ mode }) => mode === 'leader' || mode === 'standalone');
+    const isComplete = isWhole && leader !== undefined && unaskedOf(members, 'cons').length === 0;
+    const term = isComplete ? `${leader.id} ${leader.epoch} ${leader.condition.sinceMs}` : null;
+    const times = replies.map(({ atMs }) => atMs);
+    this.#fold.readConnections({ fromMs: Math.min(...times), atMs: Math.max(...times), connections, term });
   }
 
-  #announce(session: bigint): void {
-    for (const listener of this.#listeners) listener(session, this.endOf(session));
+  #onDumps(dumps: readonly MemberReply<Dump>[]): void {
+    const leading = dumps.filter(({ list }) => [...list.expiries.values()].some((time) => time !== null));
+    if (leading.length === 0) return;
+    const timeouts = new Map([...this.#timeouts, ...dumps.flatMap(({ list }) => [...list.timeouts])]);
+    const { expiries, ephemerals } = mergeDumps(
+      leading.map(({ list, atMs }) => timedDump(list, timeouts, atMs)),
+    );
+    const atMs = Math.max(...leading.map((each) => each.atMs));
+    this.#fold.readDump({ atMs, deadlines: expiries, ephemerals, timeouts });
+    for (const [session, expiresMs] of expiries) {
+      const { host = null, timeoutMs = null } = this.#fold.listed.get(session) ?? {};
+      if (expiresMs !== null && isNearExpiry({ expiresMs, timeoutMs }, atMs))
+        putNewest(this.#silent, session, { host, expiresMs }, SESSIONS_MAX);
+      else this.#silent.delete(session);
+    }
   }
-}
 
-/** Sets a value as the newest, and drops the oldest beyond `most`. */
-function keep<T>(map: Map<bigint, T>, session: bigint, value: T, most: number): void {
-  const id = BigInt.asUintN(64, session);
-  map.delete(id);
-  map.set(id, value);
-  if (map.size > most) map.delete(map.keys().next().value as bigint);
+  #readExpiryTotals(nowMs: number): void {
+    const { status } = this.#sources;
+    for (const { id, address } of status.viewModel.view().members) {
+      const answer = status.mntr(id);
+      if (answer?.outcome !== 'text' || this.#countedAnswers.has(answer)) continue;
+      this.#countedAnswers.add(answer);
+      const total = readNumber(parseMntr(answer.text).get('zk_stale_sessions_expired'));
+      if (total !== null) this.#fold.readExpiryTotal(address, total, nowMs);
+    }
+  }
 }

@@ -32,18 +32,19 @@ async function expiries(pendingMs = 0, seenMsOf: (host: number) => number = () =
   let nowMs = 0;
   const endOf = (silence: string) => (n: number) => ({
     alias: `s-${n}`,
-    address: `10.1.0.${n}:4000`,
-    isOwn: false,
-    silence,
-    seenMs: seenMsOf(n),
+    host: `10.1.0.${n}`,
+    wasSilent: silence === 'open',
+    reportedBy: 'tap',
+    fromMs: nowMs + seenMsOf(n),
+    atMs: nowMs + seenMsOf(n),
     timeoutMs: 30_000,
-    ephemerals: 0,
+    ephemerals: 1,
   });
   function afterMinute(frozen: readonly number[], killed: readonly number[] = []) {
     nowMs += MINUTE_MS;
     const ends = [...frozen.map(endOf('open')), ...killed.map(endOf('closed'))];
     const facts = new Map<unknown, unknown>([
-      [sessionEnds, { ends, confirmed: ends, expired: null, ownUnlisted: 0 }],
+      [sessionEnds, { isObserved: true, expired: ends, unknown: [], counts: [], own: 0 }],
       [status, statusOf()],
     ]);
     const latest = <T>(each: Collector<T>): Reading<T> =>

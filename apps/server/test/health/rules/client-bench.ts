@@ -54,6 +54,8 @@ export interface Setting {
   readonly nodes?: Readonly<Record<number, string>>;
   /** The error with which the tap sees the writes of client 66 fail. */
   readonly error?: number;
+  /** Whether the tap reports each session that is no longer listed as expired. */
+  readonly isTapped?: boolean;
   /** Whether these writes are multis. */
   readonly isMulti?: boolean;
   /** Returns the clients that only one extra answer to `cons` lists. */
@@ -101,6 +103,8 @@ export async function watch(
   let nowMs = START_MS;
   let answers = answersAt(0, at(0), counters);
   const told = async (list: unknown) => ({ replies: [{ member: 1, list, atMs: nowMs }], blind: [] });
+  const held: Record<string, readonly string[]> = {};
+  const ends = endsBench(held, { wallMs: () => nowMs, mntr: () => answers.mntr, own: BigInt(OWN) });
   const refused = async () => ({ replies: [], blind: [{ member: 1, line: 'cons' }] });
   const view = statusOf([member(1, { connections: 69, version: '3.9.6' })]);
   const buckets = [{ txns: setting.writesPerSecond ?? 0, spanMs: 1_000 }];
@@ -131,8 +135,8 @@ export async function watch(
       ownSessions: () => [BigInt(OWN)],
     },
     sessions: {
-      connections: blocked ? refused : () => told(answers.cons),
-      dumps: () => told(answers.dump),
+      connections: blocked ? refused : async () => ends.answer('cons', answers.cons),
+      dumps: async () => ends.answer('dump', answers.dump),
       fourLetter: { askAll, isBlocked: () => true, probeWhitelist: () => undefined, lineFor: () => 'cons' },
     },
     writer: { clients: { hasOpened: () => false, own: { sessions: { expired } } } },
@@ -141,7 +145,7 @@ export async function watch(
   const deps = {
     source,
     aliases: { of: (id: bigint) => `s-${id}`, idOf: (alias: string) => BigInt(alias.slice(2)) },
-    sessionEnds: endsBench().ends,
+    sessionEnds: ends.ends,
     hub: { followEach: () => () => undefined },
     audit: { listen: () => () => undefined },
     index: { readsInBackground: true },
@@ -166,7 +170,16 @@ export async function watch(
   let gaps: string[] = [];
   for (let second = 0; second <= (setting.seconds ?? 45); second += step) {
     nowMs = START_MS + 1_000 * second;
-    answers = answersAt(second, at(second), counters);
+    const { clients: before = [] } = at(second - step);
+    const moment = at(second);
+    answers = answersAt(second, moment, counters);
+    for (const { id, session = id, paths = [] } of setting.isTapped && second > 0 ? before : []) {
+      held[session] = paths;
+      if (!moment.clients?.some((each) => (each.session ?? each.id) === session))
+        ends.tap(BigInt(session), 'expired', nowMs);
+    }
+    await facts.readDue('hurried');
+    ends.ends.step();
     await facts.readDue('hurried');
     const health = healthOf({
       results: checks.step(facts.latest, nowMs),

@@ -25,7 +25,8 @@ describe('a session that ends', () => {
 
   it('is advice after a crash, and nothing if it was closed or is our own', async () => {
     const crash = (second: number) => ending(second > 0 ? { port: null } : {}, true)(second);
-    expect((await watch(crash)).ids).toEqual(['advice session-expired 127.0.0.66']);
+    expect((await watch(crash, { isTapped: true })).ids).toEqual(['advice session-expired 127.0.0.66']);
+    expect((await watch(crash)).ids).toEqual(['advice session-expired']);
     expect((await watch(ending({}, false))).ids).toEqual([]);
     expect((await watch(ending({ id: OWN }, true))).ids).toEqual([]);
   });
@@ -51,11 +52,10 @@ describe('a session that ends', () => {
   );
 
   it.each([
-    // The oldest of three readings of `mntr` is up to 72 s old.
     [['soon session-expired 127.0.0.66'], 36, 36],
     [[], 60, 12],
   ])(
-    'gives %j if one is abandoned every %i s, with an answer every %i s',
+    'gives %j if the tap shows one abandoned every %i s, with an answer every %i s',
     async (expected, everySeconds, step) => {
       const abandoning = (second: number) => {
         const count = Math.floor(second / everySeconds);
@@ -67,14 +67,16 @@ describe('a session that ends', () => {
               session: 200 + count,
               timeout: everySeconds,
               heard,
+              ...(expected.length > 0 && { paths: ['/workers/a'] }),
               ...(second > heard && { port: null }),
             },
           ],
           metrics: { stale_sessions_expired: count },
         };
       };
-      const { ids } = await watch(abandoning, { step, seconds: 360 });
+      const { ids } = await watch(abandoning, { step, seconds: 360, isTapped: true });
       expect(ids).toEqual(expected);
+      expect((await watch(abandoning, { step, seconds: 360 })).ids).toEqual(['advice session-expired']);
     },
   );
 
@@ -97,7 +99,7 @@ describe('a session that ends', () => {
       const expired = clients.reduce((sum, { count }) => sum + count, 0);
       return { clients, metrics: { stale_sessions_expired: expired } };
     };
-    const { ids } = await watch(abandoning, { step: 12, seconds: 360 });
+    const { ids } = await watch(abandoning, { step: 12, seconds: 360, isTapped: true });
     expect(ids).toEqual([]);
   });
 
@@ -118,23 +120,9 @@ describe('a session that ends', () => {
       const clients = all.filter(({ heard, timeout }) => second < heard + timeout);
       return { clients, metrics: { stale_sessions_expired: all.length - clients.length } };
     };
-    const { ids } = await watch(moment, { seconds: 330 });
+    const { ids } = await watch(moment, { seconds: 330, isTapped: true });
     expect(ids).toContain('advice session-expired 127.0.0.66');
     expect(ids.filter((id) => !id.startsWith('advice'))).toEqual([]);
-  });
-
-  it('is soon for a crash loop whose connections `cons` often misses', async () => {
-    const crashing = (second: number) => {
-      const count = Math.floor(second / 31);
-      const age = second % 31;
-      const client = { id: 66, session: 200 + count, timeout: 18, heard: second - age };
-      return {
-        clients: age < 18 ? [{ ...client, ...(age >= 9 && { port: null }) }] : [],
-        metrics: { stale_sessions_expired: age < 18 ? count : count + 1 },
-      };
-    };
-    const { ids } = await watch(crashing, { step: 24, seconds: 720 });
-    expect(ids).toContain('soon session-expired 127.0.0.66');
   });
 
   it('is nothing if another Vivarium opened it, or this one lost it before any member listed it', async () => {
@@ -152,7 +140,7 @@ describe('a session that ends', () => {
     expect(findings.map(({ text, evidence }) => [text.en, evidence.en])).toEqual([
       [
         'At least 1 session expired',
-        'The leader’s count of expired sessions rose, and Vivarium could not attribute these to a client.',
+        'The leader’s count of expired sessions rose. It does not name them. Around that time, 2 sessions ended for an unknown reason, on 127.0.0.66, 127.0.0.67.',
       ],
     ]);
   });
@@ -160,10 +148,10 @@ describe('a session that ends', () => {
   it('is no pause if the process was killed after the last answers', async () => {
     const { findings } = await watch(
       (second) => ({
-        clients: second < 20 ? [{ id: 66, timeout: 15 }] : [],
+        clients: second < 20 ? [{ id: 66, timeout: 15, paths: ['/live/a'] }] : [],
         metrics: { stale_sessions_expired: Number(second >= 20) },
       }),
-      { step: 15, nodes: { 66: '10.0.0.6:8983' } },
+      { step: 15, isTapped: true, nodes: { 66: '10.0.0.6:8983' } },
     );
     expect(findings).toMatchObject([
       { level: 'advice', text: { en: '1 session from Solr node 10.0.0.6:8983 at 127.0.0.66 expired' } },
@@ -179,10 +167,13 @@ describe('a session that ends', () => {
         paths: [`/w/${id}`],
         ...(second > 0 && { port: null }),
       }));
-    const { findings, silent } = await watch((second) => ({
-      clients: second < 32 ? workers(second) : [],
-      metrics: { stale_sessions_expired: second < 32 ? 0 : 6 },
-    }));
+    const { findings, silent } = await watch(
+      (second) => ({
+        clients: second < 32 ? workers(second) : [],
+        metrics: { stale_sessions_expired: second < 32 ? 0 : 6 },
+      }),
+      { isTapped: true },
+    );
     expect(silent).toEqual(['advice 6 clients have stopped sending heartbeats']);
     expect(findings).toMatchObject([{ level: 'advice', text: { en: '6 sessions from 6 hosts expired' } }]);
   });
@@ -221,7 +212,7 @@ describe('a session that ends', () => {
         [67, 90],
         [67, 180],
       ] as const;
-      const { findings } = await watch(stopping(stops, isKilled), { seconds: 240 });
+      const { findings } = await watch(stopping(stops, isKilled), { seconds: 240, isTapped: isKilled });
       const expired = findings.filter(({ rule }) => rule === 'session-expired');
       expect(expired.map(({ text }) => text.en).sort()).toEqual([
         '1 session from the client at 127.0.0.63 expired',
@@ -243,7 +234,7 @@ describe('a session that ends', () => {
         true,
         9,
       ),
-      { seconds: 60 },
+      { seconds: 60, isTapped: true },
     );
     expect(findings.map(({ text }) => text.en)).toContain(
       'At least 2 sessions from the client at 127.0.0.72 expired',
@@ -342,6 +333,13 @@ describe('connection attempts', () => {
       expect((await watch((s) => ({ metrics: resumed(s > 20 ? 500 : 0) }), { step })).ids).toEqual([]);
     },
   );
+
+  it('are no loop if they are those of clients from stopped members', async () => {
+    const arriving = (s: number) => ({ metrics: { ...resumed(s), num_alive_connections: s } });
+    const electing = (s: number) => ({ metrics: { ...resumed(s), uptime: 6_000 + 100 * s } });
+    expect((await watch(arriving)).ids).toEqual([]);
+    expect((await watch(electing, { step: 15 })).ids).toEqual([]);
+  });
 
   it('name the host if cons shows its changing connections', async () => {
     const { ids } = await watch((s) => ({ clients: [{ id: 66, port: 40_000 + s }] }), { counters: {} });

@@ -131,18 +131,11 @@ describe('the counters of members', () => {
     expect((await watch(arriving, { seconds: 150 })).ids).toEqual([]);
   });
 
-  it.each([
-    [['soon session-expired closed-by-member'], () => 1],
-    [[], (expired: number) => expired + 3],
-    // The member of the clients has restarted, and counts its drops anew.
-    [[], (expired: number) => expired - 105],
-    [[], () => 500],
-  ])('give %j for sessions that expire every 5 s: %#', async (expected, drops) => {
-    const { ids } = await watch((s) => {
-      const expired = 105 + Math.floor(s / 5);
-      return { metrics: { stale_sessions_expired: expired, connection_drop_count: drops(expired) } };
-    });
-    expect(ids.filter((id) => !id.startsWith('advice'))).toEqual(expected);
+  it('give only the count of sessions that expire, whatever the number of dropped connections', async () => {
+    const { findings } = await watch((s) => ({
+      metrics: { stale_sessions_expired: 105 + Math.floor(s / 5), connection_drop_count: 1 },
+    }));
+    expect(findings).toMatchObject([{ level: 'advice', text: { en: 'At least 9 sessions expired' } }]);
   });
 });
 

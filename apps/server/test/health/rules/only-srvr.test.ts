@@ -8,7 +8,10 @@ import { noLeader } from '../../../src/health/rules/members/no-leader.ts';
 import { readLogText } from '../../../src/source/server-logs/log-reader.ts';
 import { judge, member, readOnce, statusOf, UNREACHABLE } from '../rule-bench.ts';
 
-const BLIND = { status: statusOf(), sessionEnds: { ends: null, expired: null } };
+const BLIND = {
+  status: statusOf(),
+  sessionEnds: { isObserved: false, expired: [], unknown: [], counts: [], own: 0 },
+};
 const NOTHING: Follow = () => () => ({});
 
 /** A hub whose clock the test sets. */

@@ -58,7 +58,6 @@ it('reports a new leader, a member of a group and a changed configuration, but n
 
 describe('a member that left its group', () => {
   const members = [{ id: 'w', path: '/group/w', session: 's-1' }];
-  const unheard = { address: '10.0.0.7:5000', expiresMs: 18_000 };
   const left = { what: 'left', path: '/group', name: 'w' };
 
   function leave(ends: SessionEnds) {
@@ -73,16 +72,16 @@ describe('a member that left its group', () => {
   }
 
   it.each(['silent', 'expired'] as const)('has the host of its silent client, and the cause "%s"', (how) => {
-    const { ends, tap } = endsBench();
-    ends.noteUnheard(1n, unheard);
+    const { ends, tap, list } = endsBench({}, { wallMs: () => 15_000 });
+    list([[1n, 18]]);
     if (how === 'expired') tap(1n, how);
     expect(leave(ends)).toEqual([{ ...left, how, host: '10.0.0.7' }]);
   });
 
   it('has no cause if its client came back in time', () => {
-    const { ends } = endsBench();
-    ends.noteUnheard(1n, unheard);
-    ends.noteUnheard(1n, null);
+    const { ends, list } = endsBench({}, { wallMs: () => 15_000 });
+    list([[1n, 18]]);
+    list([[1n, 44]]);
     expect(leave(ends)).toEqual([left]);
   });
 });

@@ -61,6 +61,17 @@ export function feedLine(entry: ActivityEntry, texts: FeedTexts): FeedLine {
 }
 
 function sessionEndLine(entry: SessionEndEntry, texts: FeedTexts): FeedLine {
+  const { endedAfterMs, leaderCount } = entry;
+  const line = removalLine(entry, texts);
+  const details = [
+    endedAfterMs && texts.feed('ends.since', { time: formatShortStamp(endedAfterMs) }),
+    line.detail,
+    leaderCount && texts.feed('ends.counted', { n: leaderCount }),
+  ];
+  return { ...line, detail: details.filter(Boolean).join(' · ') };
+}
+
+function removalLine(entry: SessionEndEntry, texts: FeedTexts): FeedLine {
   const { feed } = texts;
   const { how, removed, paths, effects, client, count = 1, firstAtMs = entry.atMs, expired = 0 } = entry;
   const [path] = paths;
@@ -76,18 +87,18 @@ function sessionEndLine(entry: SessionEndEntry, texts: FeedTexts): FeedLine {
   const successors = effects
     .filter((effect) => effect.kind === 'event' && SUCCESSIONS.includes(effect.facts.what))
     .map((effect) => sentenceOf(entryLine(effect, texts)));
-  if (count > 1) {
+  if (count > 1 || removed === 0) {
     const span = spanText(Math.max(1_000, entry.atMs - firstAtMs), texts.at);
     const named = changes
       .filter(({ what }) => what !== 'left')
       .map((effect) => entryLine(effect, texts).text);
     const details = [
-      texts.at('within', { span }),
+      ...(count > 1 && entry.endedAfterMs === undefined ? [texts.at('within', { span })] : []),
       ...(expired > 0 && expired < count ? [feed('ends.expired', { n: expired })] : []),
       ...[...named, ...successors].slice(0, EFFECTS_MAX),
     ];
-    const text =
-      how === null ? removal : feed('ends.removed', { text: feed(`ends.${how}`, { n: count }), removal });
+    const ended = how === null ? removal : feed(`ends.${how}`, { n: count });
+    const text = how === null || removed === 0 ? ended : feed('ends.removed', { text: ended, removal });
     return { ...line, text, detail: details.join(' · ') };
   }
   const withCause = (text: string): string => (how === null ? text : feed(`end.${how}`, { text }));

@@ -3,7 +3,7 @@ import { keyOfEntry } from '../../shared/activity/entry-key.ts';
 import { entryLine } from '../../shared/activity/entry-line.ts';
 import { EntryText } from '../../shared/activity/entry-text.tsx';
 import { mentionsZooKeeper } from '../../shared/activity/mentions-zookeeper.ts';
-import { formatTimestamp } from '../../shared/i18n/format.ts';
+import { formatCount, formatTimestamp } from '../../shared/i18n/format.ts';
 import { Fact, Facts } from '../../shared/ui/facts.tsx';
 import { PathLink } from '../../shared/ui/links.tsx';
 import { ClientFacts } from './client-facts.tsx';
@@ -20,15 +20,26 @@ export function sessionEndTitle({ how, count }: SessionEndEntry, t: FeedTranslat
 export function SessionEndDetails({ entry }: { readonly entry: SessionEndEntry }) {
   const texts = useFeedLineTexts();
   const t = texts.feed;
-  const { atMs, zxid, client, how, removed, paths, effects, zookeeper, count } = entry;
+  const { atMs, zxid, client, how, removed, paths, effects, zookeeper, count, endedAfterMs, leaderCount } =
+    entry;
   const shown = [...new Set(paths)];
   return (
     <>
       <Facts>
-        <Fact name={t('time')}>{formatTimestamp(atMs)}</Fact>
+        {endedAfterMs === undefined ? null : (
+          <Fact name={t('time.after')}>{formatTimestamp(endedAfterMs)}</Fact>
+        )}
+        <Fact name={t(endedAfterMs === undefined ? 'time' : 'time.noticed')}>{formatTimestamp(atMs)}</Fact>
         <ClientFacts client={client} isLast={count !== undefined} />
+        {leaderCount === undefined ? null : <Fact name={t('leaderCount')}>{formatCount(leaderCount)}</Fact>}
       </Facts>
-      <h3>{t('removed.heading', { n: removed })}</h3>
+      {how === 'unknown' || entry.wasSilent ? (
+        <>
+          <h3>{t('cause')}</h3>
+          <p>{t(entry.wasSilent ? 'cause.silent' : 'cause.unknown')}</p>
+        </>
+      ) : null}
+      {removed === 0 ? null : <h3>{t('removed.heading', { n: removed })}</h3>}
       <ul>
         {shown.map((path) => (
           <li key={path}>
@@ -37,8 +48,9 @@ export function SessionEndDetails({ entry }: { readonly entry: SessionEndEntry }
         ))}
         {removed > shown.length ? <li>{t('group.others', { n: removed - shown.length })}</li> : null}
       </ul>
-      {zxid === null && how !== null ? <p className="soft">{t('removed.perhapsMore')}</p> : null}
-      {entry.mayPrecedeEnd && count === undefined ? <p className="soft">{t('cause.expiredLater')}</p> : null}
+      {zxid === null && how !== null && removed > 0 ? (
+        <p className="soft">{t('removed.perhapsMore')}</p>
+      ) : null}
       {effects.length === 0 ? null : <h3>{t('effect')}</h3>}
       {effects.map((effect) => (
         <p key={keyOfEntry(effect)}>

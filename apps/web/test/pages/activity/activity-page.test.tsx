@@ -105,11 +105,15 @@ it.each<[Partial<SessionEndEntry>, RegExp]>([
 });
 
 it.each<[Partial<SessionEndEntry>, RegExp]>([
-  [{ how: 'disconnected' }, /was removed; its session ended/],
-  [{ how: 'expired', mayPrecedeEnd: true }, /was removed; its session expiredsession/],
+  [{ how: 'unknown' }, /was removed; its session ended/],
+  [{ how: 'expired', wasSilent: true }, /was removed; its session expiredsession/],
+  [
+    { how: 'unknown', count: 2_000, removed: 0, paths: [], endedAfterMs: 1, leaderCount: 2_000 },
+    /2,000 sessions ended · after .* · the leader counted 2,000 expiries around that time/,
+  ],
   [{ count: 3, removed: 3 }, /\d\/registry\/pay-2 and at least 2 other ephemeral znodes were removed/],
   [
-    { how: 'disconnected', count: 13, removed: 13, expired: 6, host: '10.2.0.82' },
+    { how: 'unknown', count: 13, removed: 13, expired: 6, host: '10.2.0.82' },
     /13 sessions ended; .* at least 12 other .* · 6 sessions expired10\.2\.0\.82/,
   ],
   [{ how: 'expired', zxid: '0x1', count: 2, removed: 2, expired: 2 }, /2 sessions expired; .* and 1 other/],

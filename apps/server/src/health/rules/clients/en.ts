@@ -1,5 +1,6 @@
 import { bytes, count, type FindingText, plural, span } from '@vivarium/base';
 import type { LocalText } from '@vivarium/contract';
+import type { SessionEndFact } from '../../facts/session-ends.ts';
 import { limitsEn } from './limits-en.ts';
 import type { Cuts } from './repeated-disconnects.ts';
 import { truncatedNames } from './truncated-names.ts';
@@ -17,6 +18,12 @@ const FIXES = {
   open: 'Check the client for long garbage collection pauses, CPU starvation, or network problems.',
   other: 'Check whether the process was stopped or paused, crashed, or lost network connectivity.',
 };
+
+/** The data sources that can give the cause of a session's end. */
+type ReportedBy = SessionEndFact['reportedBy'];
+const SOURCES = { tap: 'observer tap', member: 'embedded member', log: 'server log' };
+const sourceOf = (v: { reportedBy: ReportedBy }): string =>
+  v.reportedBy === null ? 'dump on the leader and the latest cons' : SOURCES[v.reportedBy];
 
 const atLeast = (v: { isPartial: boolean }): string => (v.isPartial ? 'At least ' : '');
 
@@ -115,15 +122,16 @@ export const en = {
       processes: readonly LocalText[];
       n: number;
       isPartial: boolean;
-      wasConnected: boolean;
+      silent: number;
+      reportedBy: ReportedBy;
       timeoutMs: number | null;
       ephemerals: number;
     }): FindingText => ({
       text: `${atLeast(v)}${plural(v.n, 'session')} from ${who(v, 'the')} expired`,
-      evidence: `No heartbeat arrived within the session timeout${v.timeoutMs === null ? '' : ` of ${span(v.timeoutMs, 'en')}`}.${v.wasConnected ? ' The connection stayed open.' : ''}`,
-      source: 'dump on the leader and the latest cons',
+      evidence: `No heartbeat arrived within the session timeout${v.timeoutMs === null ? '' : ` of ${span(v.timeoutMs, 'en')}`}.${v.silent === 0 ? '' : ` ${plural(v.silent, 'session was', 'sessions were')} seen connected but silent, and gone after the deadline.`}`,
+      source: sourceOf(v),
       consequence: `The client lost its watches${v.ephemerals === 0 ? '' : ` and ${plural(v.ephemerals, 'ephemeral znode')}, along with any associated locks or roles`}.`,
-      fix: v.wasConnected ? FIXES.open : FIXES.other,
+      fix: v.silent > 0 ? FIXES.open : FIXES.other,
     }),
     many: (v: {
       hosts: readonly string[];
@@ -131,11 +139,11 @@ export const en = {
       n: number;
       isPartial: boolean;
       open: number;
-      isLogged: boolean;
+      reportedBy: ReportedBy;
     }): FindingText => ({
       text: `${atLeast(v)}${count(v.n)} sessions from ${count(v.hosts.length)} hosts expired`,
       evidence: `Affected hosts: ${truncatedNames(v.hosts, 'en')}.${v.processes.length === 0 ? '' : ` They were running ${truncatedNames(v.processes, 'en')}.`}${v.open === 0 ? '' : ` ${count(v.open)} stayed connected without sending heartbeats.`}`,
-      source: v.isLogged ? 'server log' : 'dump on the leader and the latest cons',
+      source: sourceOf(v),
       consequence: 'Their clients lost their watches and ephemeral znodes.',
       fix: 'Check what these clients have in common, such as a deployment, machine, or network.',
     }),
@@ -159,19 +167,15 @@ export const en = {
       consequence: 'While the znode is missing, other clients consider its owner dead.',
       fix: 'Check whether the application that creates this znode is restarting, pausing, or having network problems. If the znode is the lock for a recurring job, mute this finding.',
     }),
-    unclosed: (n: number): FindingText => ({
-      text: 'Sessions keep expiring even though their clients did not disconnect',
-      evidence: `${plural(n, 'session has', 'sessions have')} just expired. A process closes its connection when it exits, but the members have recorded almost no dropped connections.`,
-      source: 'mntr: stale_sessions_expired vs. connection_drop_count',
-      consequence:
-        'These clients are losing their watches and ephemeral znodes and probably cannot use ZooKeeper.',
-      fix: 'Check the members’ logs for authentication failures, which make the member close the connection itself. Otherwise, check the clients for long pauses or network problems.',
-    }),
-    unnamed: (n: number): FindingText => ({
-      text: `At least ${plural(n, 'session')} expired`,
-      evidence:
-        'The leader’s count of expired sessions rose, and Vivarium could not attribute these to a client.',
-      source: 'mntr: stale_sessions_expired',
+    unnamed: (v: {
+      n: number;
+      ended: number;
+      hosts: readonly string[];
+      reportedBy: ReportedBy | undefined;
+    }): FindingText => ({
+      text: `At least ${plural(v.n, 'session')} expired`,
+      evidence: `${v.reportedBy ? 'The addresses of their clients are unknown.' : 'The leader’s count of expired sessions rose. It does not name them.'}${v.ended === 0 ? '' : ` Around that time, ${plural(v.ended, 'session')} ended for an unknown reason${v.hosts.length === 0 ? '' : `, on ${truncatedNames(v.hosts, 'en')}`}.`}`,
+      source: v.reportedBy ? SOURCES[v.reportedBy] : 'mntr: stale_sessions_expired',
       consequence: 'Their clients lost their watches and ephemeral znodes.',
       fix: 'Find the session IDs in the leader’s log, then check those clients for long pauses, crashes, or network problems.',
     }),

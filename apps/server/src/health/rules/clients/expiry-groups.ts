@@ -1,45 +1,51 @@
 import { grouped } from '@vivarium/base';
-import { hostOf } from '@vivarium/contract';
+import { ENDED_TOGETHER_MS } from '@vivarium/timeline';
 import { chainsOf } from '../../../history/activity/format/events/chains.ts';
 import type { FindingDraft } from '../../engine/rule.ts';
 import type { ProcessOf } from '../../facts/process-names.ts';
-import type { SessionEnd } from '../../facts/session-ends.ts';
+import type { SessionEndFact } from '../../facts/session-ends.ts';
 import { localize } from './localize.ts';
 import { inOneLine } from './one-line.ts';
-
-/** Sessions that were last seen within this time were lost together. It covers two readings of an open Health page, ms. */
-const TOGETHER_MS = 20_000;
 
 export const sessionsIn = (parts: readonly FindingDraft[]): number =>
   parts.reduce((sum, { value = 0 }) => sum + value, 0);
 
-export const hostOfEnd = ({ address }: SessionEnd): string => hostOf(address ?? '');
+export const hostOfEnd = ({ host }: SessionEndFact): string => host ?? '';
+
+/** Returns the groups of sessions that ended together, oldest first. */
+function occasionsOf(ends: readonly SessionEndFact[]): SessionEndFact[][] {
+  const timed = ends.map((end) => ({ end, firstAtMs: end.fromMs, atMs: end.atMs }));
+  return chainsOf(
+    timed,
+    () => '',
+    () => ENDED_TOGETHER_MS,
+  ).map((chain) => chain.map(({ end }) => end));
+}
 
 /**
  * Puts the findings about hosts that lost their sessions together below one summary. A host that lost sessions at
  * several times is grouped only with others that did too.
- * @param ends those of their sessions that `dump` has shown
+ * @param ends those of their sessions that have a record
  * @param listed the earlier findings, whose summaries keep their keys
  * @param isPartial whether a host may have lost more sessions than its finding counts
  */
 export function groupByTime(
   parts: readonly FindingDraft[],
-  ends: readonly SessionEnd[],
+  ends: readonly SessionEndFact[],
   nameOf: ProcessOf,
   listed: readonly FindingDraft[],
-  isPartial: (host: string) => boolean = () => false,
+  isPartial: boolean,
 ): FindingDraft[] {
   const byHost = grouped(ends, hostOfEnd);
   const hosts = parts.map((part) => {
     const own = byHost.get(part.subject.name) ?? [];
-    const times = own.map(({ seenMs }) => seenMs);
-    const atMs = Math.max(0, ...times);
-    return { part, own, firstAtMs: atMs, atMs, isRepeated: times.some((ms) => atMs - ms > TOGETHER_MS) };
+    const { fromMs: firstAtMs = 0, atMs = 0 } = own.at(-1) ?? {};
+    return { part, own, firstAtMs, atMs, isRepeated: occasionsOf(own).length > 1 };
   });
   const groups = chainsOf(
     hosts,
     ({ isRepeated }) => String(isRepeated),
-    () => TOGETHER_MS,
+    () => ENDED_TOGETHER_MS,
   )
     .map((group) => ({
       group,
@@ -59,10 +65,10 @@ export function groupByTime(
       hosts: names,
       processes: all.flatMap(({ alias }) => nameOf(alias) ?? []),
       n: sessionsIn(findings),
-      isPartial: names.some(isPartial),
-      open: all.filter(({ silence }) => silence === 'open').length,
-      isLogged: all.length === 0,
-    };
+      isPartial,
+      open: all.filter(({ wasSilent }) => wasSilent).length,
+      reportedBy: all.length === 0 ? 'log' : (all[0]?.reportedBy ?? null),
+    } as const;
     const texts = localize((t) => t.sessionExpired.many(many));
     return inOneLine(findings, names, texts, keys[index]);
   });

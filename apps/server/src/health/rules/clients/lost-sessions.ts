@@ -42,6 +42,7 @@ export function lateClients(facts: LogFacts, clock: RuleClock): FindingDraft[] {
       ...aboutClient(host),
       level: Math.max(...times) - Math.min(...times) > SAME_PAUSE_MS ? 'soon' : 'advice',
       value: seen.n,
+      sinceMs: Math.min(...times),
       texts: localize((t) => t.sessionExpired.late(seen)),
       ...diagnostic(inServerLog('Expiring session|Invalid session')),
     };

@@ -16,8 +16,10 @@ export function inOneLine(
   const link = { page: 'sessions', search: {} };
   // A client that is only advice must not raise the alert of the others again.
   const units = sortedUnique(findings.flatMap((part) => (part.level === level ? part.subject.name : [])));
+  const times = findings.flatMap(({ sinceMs }) => sinceMs ?? []);
   return [
     {
+      ...(times.length === 0 ? {} : { sinceMs: times.reduce((first, ms) => Math.min(first, ms)) }),
       subject,
       link,
       isSummary: true,

@@ -2,7 +2,7 @@ import { DEFAULT_MAX_BUFFER_BYTES } from '../../../source/ensemble/quorum/quorum
 import { diagnostic } from '../../engine/diagnostic-command.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutClient, aboutEnsemble, namesOf } from '../../engine/subjects.ts';
-import { connects, pastConnects, sustainedRate } from '../../facts/connects.ts';
+import { memberConnects, pastConnects, sustainedRate } from '../../facts/connects.ts';
 import { metric, mntr } from '../../facts/mntr.ts';
 import { polls, stallsIn } from '../../facts/polls.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
@@ -28,11 +28,11 @@ export const reconnectLoop = defineRule({
   when: 'session reconnects per minute stay above the limit; Warning if a third as many sessions reconnect together twice in 200 s, or if the logs show a session losing its connection three times in 15 minutes',
   limit: 10,
   needs: { status },
-  uses: { connects, pastConnects, mntr, polls, traffic, serverLogs },
+  uses: { memberConnects, pastConnects, mntr, polls, traffic, serverLogs },
   check(
     {
       status,
-      connects: steps = [],
+      memberConnects: steps = [],
       pastConnects: past = [],
       mntr: answers,
       polls = [],
@@ -48,7 +48,10 @@ export const reconnectLoop = defineRule({
       )
     )
       return { isUnused: true };
-    const seen = sustainedRate(steps, (some) => some.reduce((sum, { resumed }) => sum + resumed, 0));
+    // A client that arrives from a stopped member adds a connection. One in a loop only replaces its own.
+    const seen = sustainedRate(steps, (some) =>
+      some.reduce((sum, { resumed, gained }) => sum + Math.max(0, resumed - Math.max(0, gained)), 0),
+    );
     const rate = seen !== null && seen.perMinute >= context.limit ? seen : null;
     const largest = Math.max(
       0,

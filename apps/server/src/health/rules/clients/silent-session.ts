@@ -1,10 +1,13 @@
+import { hasMissedHeartbeat, isNearExpiry, silenceMs } from '@vivarium/timeline';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutClient } from '../../engine/subjects.ts';
 import { processNames } from '../../facts/process-names.ts';
-import { isUnheard, silenceOf } from '../../facts/session-ends.ts';
 import { sessions } from '../../facts/sessions.ts';
 import { localize } from './localize.ts';
 import { inOneLine } from './one-line.ts';
+
+/** Sessions with a shorter timeout expire before anybody could react, ms. */
+const TIMEOUT_MIN_MS = 15_000;
 
 export const silentSession = defineRule({
   id: 'silent-session',
@@ -21,20 +24,20 @@ export const silentSession = defineRule({
     if (atMs === null)
       return { gaps: [{ code: 'noExpiries', reason: localize((t) => t.silentSession.noExpiries) }] };
     const findings = sessions.flatMap((session): FindingDraft[] => {
-      const { alias, isOwn, address, timeoutMs, expiresMs } = session;
+      const { alias, isOwn, address, timeoutMs, expiresMs, connectedMs } = session;
       if (isOwn || timeoutMs === null || expiresMs === null || !clock.isBefore(expiresMs)) return [];
-      if (!isUnheard(session, atMs)) return [];
-      const lastSeenMs = expiresMs - timeoutMs;
+      if (timeoutMs < TIMEOUT_MIN_MS || !isNearExpiry(session, atMs)) return [];
       // The silence is known only up to the time of the answer.
-      const silentMs = atMs - lastSeenMs;
+      const silentMs = silenceMs(session, atMs) ?? 0;
       const ephemerals = session.ephemerals.length;
       const { subject } = aboutClient(address ?? alias);
       const host = address === null ? null : subject.name;
       const process = nameOf(alias);
-      const silence = silenceOf(session, atMs);
+      // A `cons` after the dump proves nothing more, because a heartbeat may have arrived in between.
+      const isOpen = connectedMs !== null && hasMissedHeartbeat(session, Math.min(connectedMs, atMs));
       // Scripts often exit without closing their sessions, and the latest `cons` may be older than that.
-      if (silence !== 'open' && ephemerals === 0) return [];
-      const isClosed = silence === 'closed';
+      if (!isOpen && ephemerals === 0) return [];
+      const isClosed = !isOpen && session.isDisconnected;
       const facts = { host, process, alias, silentMs, timeoutMs, ephemerals, isClosed };
       return [
         {
@@ -43,7 +46,7 @@ export const silentSession = defineRule({
           level: isClosed ? 'advice' : 'now',
           ...(address === null ? {} : { key: alias }),
           link: { page: 'sessions', search: { id: alias } },
-          sinceMs: lastSeenMs,
+          sinceMs: atMs - silentMs,
           dueMs: expiresMs,
           texts: localize((t) => t.silentSession.found(facts)),
         },

@@ -32,7 +32,7 @@ export const timeoutCapped = defineRule({
     if (clients === undefined || configs === undefined) return { findings: granted(served, members), gaps };
     // ClickHouse Keeper names its limits differently.
     if (!configs.some(({ value }) => value.has('maxSessionTimeout'))) return { isUnused: true, gaps };
-    const paused = (signs?.confirmed ?? []).filter(({ isOwn, silence }) => !isOwn && silence === 'open');
+    const paused = (signs?.expired ?? []).filter(({ wasSilent }) => wasSilent);
     const findings = LIMITS.flatMap((setting): FindingDraft[] => {
       const isMax = setting === 'maxSessionTimeout';
       const limits = new Map(configs.map(({ member, value }) => [member.id, Number(value.get(setting))]));

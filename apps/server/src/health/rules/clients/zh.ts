@@ -12,6 +12,10 @@ const FIXES = {
   other: '请检查进程是否被停止、崩溃、停顿或断网。',
 };
 
+const SOURCES = { tap: 'tap', member: '内嵌成员', log: '服务端日志' };
+const sourceOf = (v: { reportedBy: keyof typeof SOURCES | null }): string =>
+  v.reportedBy === null ? 'leader 的 dump 和最近的 cons' : SOURCES[v.reportedBy];
+
 const atLeast = (v: { isPartial: boolean }): string => (v.isPartial ? '至少' : '');
 
 const logHint = (v: { hasLogs: boolean }): string => (v.hasLogs ? '' : '（可用 --server-log 读取）');
@@ -84,15 +88,15 @@ export const zh: typeof en = {
     awaited: '有会话已停止发送心跳，即将过期。',
     found: (v) => ({
       text: `${who(v)}${atLeast(v)}有 ${count(v.n)} 个会话过期`,
-      evidence: `它在超时时间${v.timeoutMs === null ? '' : `（${span(v.timeoutMs, 'zh')}）`}内没有发送心跳。${v.wasConnected ? '期间连接一直未关闭。' : ''}`,
-      source: 'leader 的 dump 和最近的 cons',
+      evidence: `它在超时时间${v.timeoutMs === null ? '' : `（${span(v.timeoutMs, 'zh')}）`}内没有发送心跳。${v.silent === 0 ? '' : `有 ${count(v.silent)} 个会话曾保持连接但没有心跳，并在到期时间之后消失。`}`,
+      source: sourceOf(v),
       consequence: `它失去了所有 watch${v.ephemerals === 0 ? '' : `，以及 ${count(v.ephemerals)} 个临时节点和它们代表的锁或角色`}。`,
-      fix: v.wasConnected ? FIXES.open : FIXES.other,
+      fix: v.silent > 0 ? FIXES.open : FIXES.other,
     }),
     many: (v) => ({
       text: `${count(v.hosts.length)} 台主机${atLeast(v)}有 ${count(v.n)} 个会话过期`,
       evidence: `主机为 ${truncatedNames(v.hosts, 'zh')}。${v.processes.length === 0 ? '' : `其上运行过 ${truncatedNames(v.processes, 'zh')}。`}${v.open === 0 ? '' : `其中 ${count(v.open)} 个会话保持着连接，但没有发送心跳。`}`,
-      source: v.isLogged ? '服务端日志' : 'leader 的 dump 和最近的 cons',
+      source: sourceOf(v),
       consequence: '这些客户端失去了 watch 和临时节点。',
       fix: '请查找它们的共同点：同一次发布、同一台机器或同一段网络。',
     }),
@@ -110,17 +114,10 @@ export const zh: typeof en = {
       consequence: '节点不存在期间，其他客户端会认为它的所有者已停止。',
       fix: '请检查创建它的程序是否反复重启、长时间停顿或网络中断。如果它只是某个反复运行的任务的锁，请静默此问题。',
     }),
-    unclosed: (n) => ({
-      text: '会话不断过期，但其客户端并未关闭连接',
-      evidence: `刚刚有 ${count(n)} 个会话过期。进程退出时会关闭连接，但成员几乎没有统计到这类断开。`,
-      source: 'mntr：stale_sessions_expired 与 connection_drop_count 的对比',
-      consequence: '这些客户端不断失去 watch 和临时节点，很可能无法使用 ZooKeeper。',
-      fix: '请在成员日志中查找认证失败的记录，这种情况下连接由成员主动关闭。否则请检查客户端是否有长时间停顿，以及它们的网络。',
-    }),
-    unnamed: (n) => ({
-      text: `至少 ${count(n)} 个会话过期`,
-      evidence: 'leader 的过期会话计数有所增加，Vivarium 无法确定它们属于哪些客户端。',
-      source: 'mntr：stale_sessions_expired',
+    unnamed: (v) => ({
+      text: `至少 ${count(v.n)} 个会话过期`,
+      evidence: `${v.reportedBy ? '这些会话的客户端地址未知。' : 'leader 的过期会话计数有所增加，但该计数不包含具体会话。'}${v.ended === 0 ? '' : `同一时段有 ${count(v.ended)} 个会话结束，原因未知${v.hosts.length === 0 ? '' : `，来自 ${truncatedNames(v.hosts, 'zh')}`}。`}`,
+      source: v.reportedBy ? SOURCES[v.reportedBy] : 'mntr：stale_sessions_expired',
       consequence: '这些客户端失去了 watch 和临时节点。',
       fix: '请在 leader 的日志中查找这些会话的 ID，再检查相应的客户端是否有长时间停顿、崩溃或网络故障。',
     }),

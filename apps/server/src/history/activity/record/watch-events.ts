@@ -1,8 +1,6 @@
 import type { AlertView } from '@vivarium/contract';
-import { hex64 } from '@vivarium/jute';
 import { repeat } from '@vivarium/observe';
-import { putNewest } from '../../../base/put-newest.ts';
-import type { End, SessionEnds } from '../../../source/sessions/session-ends.ts';
+import type { SessionEnds } from '../../../source/sessions/session-ends.ts';
 import type { SessionSources } from '../../../source/sessions/session-sources.ts';
 import type { Status, Transactions } from '../../../source/source.ts';
 import type { StreamHub } from '../../../stream/hub.ts';
@@ -17,8 +15,6 @@ import { StateLog } from './state-log.ts';
 const MARK_MS = 30_000;
 /** Interval of the timer that checks whether to write the newest zxid to the event log, ms. */
 const CHECK_MS = 1_000;
-/** Number of sessions whose last sighting is kept in memory. */
-const SEEN_MAX = 100_000;
 
 export interface EventSources {
   readonly hub: StreamHub;
@@ -31,12 +27,12 @@ export interface EventSources {
 
 /**
  * Records leaders, alerts and client addresses in the event log. If the dashboard does not receive transactions from the
- * leader (the observer tap is off), it also records ended sessions and, periodically, the newest zxid.
+ * leader (the observer tap is off), it also records the newest zxid periodically.
  *
  * @returns a function that stops recording
  */
 export function watchEvents(
-  { hub, status, transactions, sessions, sessionEnds, alerts }: EventSources,
+  { hub, status, transactions, sessions, alerts }: EventSources,
   log: EventLog,
   clients: ClientRegistry,
 ): () => void {
@@ -56,16 +52,6 @@ export function watchEvents(
   noteLeader();
   const states = new StateLog(log);
   states.update(viewModel.current);
-  const seenAt = new Map<string, number>();
-  const noteSeen = (session: bigint, atMs: number): void => {
-    const id = hex64(session);
-    if (atMs > (seenAt.get(id) ?? 0)) putNewest(seenAt, id, atMs, SEEN_MAX);
-  };
-  const logEnd = (kind: 'sessionEnded' | 'sessionCause', session: bigint, how: End): void => {
-    const id = hex64(session);
-    const timeoutMs = sessionEnds.timeoutOf(session) ?? undefined;
-    log.add({ kind, session: id, how, seenAtMs: seenAt.get(id), timeoutMs });
-  };
   const ends = [
     () => states.close(),
     hub.follow((changes) => {
@@ -79,17 +65,9 @@ export function watchEvents(
       if (event.type === 'sessionOpened') clients.note(BigInt(event.session), event.address);
     }),
     alerts.onAlert((alert) => log.add({ kind: 'alert', alert })),
-    sessions.listen((connections, _isWhole, { replies }) => {
+    sessions.listen((connections) => {
       for (const { session, address } of connections) clients.note(session, address);
-      for (const { list, atMs } of replies) for (const { session } of list) noteSeen(session, atMs);
     }),
-    sessions.onDump((dumps) => {
-      for (const { list, atMs } of dumps)
-        for (const session of [...list.expiries.keys(), ...list.timeouts.keys()]) noteSeen(session, atMs);
-    }),
-    // Activity shows `closed` as "disconnected", which is also all that is known of an end without a cause.
-    sessionEnds.listen((session, how) => logEnd('sessionEnded', session, how ?? 'closed')),
-    sessionEnds.onCause((session, how) => logEnd('sessionCause', session, how)),
   ];
   let marked: { readonly zxid: string; readonly atMs: number } | null = null;
   const stopChecks = repeat(CHECK_MS, () => {

@@ -8,7 +8,13 @@ import type {
   ZnodeEntry,
 } from '@vivarium/contract';
 import { nullIf } from '@vivarium/platform';
-import { DAY_MS, type StateChange } from '@vivarium/timeline';
+import {
+  currentSessionEnds,
+  DAY_MS,
+  type ExpiryCount,
+  type SessionEnd,
+  type StateChange,
+} from '@vivarium/timeline';
 import Type from 'typebox';
 import { StoredFileError } from '../../../base/faults.ts';
 import type { KnownClient } from '../../../features/applications/tracker/known-clients.ts';
@@ -47,14 +53,6 @@ export interface LoggedZnode extends Omit<ZnodeEntry, 'group'> {
   readonly owner?: string;
 }
 
-interface LoggedEnd {
-  readonly session: string;
-  readonly how: 'expired' | 'closed';
-  /** The last time that `cons` or `dump` listed the session. */
-  readonly seenAtMs?: number | undefined;
-  readonly timeoutMs?: number | undefined;
-}
-
 export type LoggedFacts =
   | LoggedChange
   | LoggedZnode
@@ -86,10 +84,9 @@ export type LoggedFacts =
       readonly role?: KnownClient;
       readonly own?: true;
     }
-  /** The end of a session. Recorded only while the transaction feed (observer tap) is off. */
-  | ({ readonly kind: 'sessionEnded' } & LoggedEnd)
-  /** The proven cause of a session's end. `sessionEnded` also says `closed` if the cause is unknown. */
-  | ({ readonly kind: 'sessionCause' } & LoggedEnd)
+  /** A revision of a record of sessions that ended together. */
+  | ({ readonly kind: 'sessionEnd' } & SessionEnd)
+  | ({ readonly kind: 'expiries' } & ExpiryCount)
   /** A periodic sample of the newest zxid. Recorded only while the transaction feed (observer tap) is off. */
   | { readonly kind: 'zxid'; readonly zxid: number };
 
@@ -212,13 +209,17 @@ function withinLimits(events: readonly LoggedEvent[]): LoggedEvent[] {
     changes: 2 * MIB,
     members: MIB / 2,
     states: MIB / 2,
-    others: 1.5 * MIB,
+    others: MIB / 2,
+    expiries: MIB,
+    sessions: MIB,
     important: MIB,
     notable: MIB,
     routine: MIB,
   };
+  const currentEnds = new Set(currentSessionEnds(events.filter((event) => event.kind === 'sessionEnd')));
   const newest = events.toReversed().filter((event) => {
     if (event.kind === 'highlight' || event.kind === 'dropped') return false;
+    if (event.kind === 'sessionEnd' && !currentEnds.has(event)) return false;
     const share = shareOf(event);
     left[share] -= bytesOf([event]);
     return left[share] >= 0;
@@ -230,11 +231,22 @@ function withinLimits(events: readonly LoggedEvent[]): LoggedEvent[] {
 
 function shareOf(
   event: LoggedEvent,
-): 'addresses' | 'roles' | 'changes' | 'members' | 'states' | 'others' | EventLevel {
+):
+  | 'addresses'
+  | 'roles'
+  | 'changes'
+  | 'members'
+  | 'states'
+  | 'others'
+  | 'expiries'
+  | 'sessions'
+  | EventLevel {
   if (event.kind === 'znode')
     return event.level === 'important' || event.level === 'notable' ? event.level : 'routine';
   if (['notice', 'leader', 'watching', 'stopped'].includes(event.kind)) return 'members';
   if (event.kind === 'state' || event.kind === 'statesEnd') return 'states';
+  if (event.kind === 'expiries') return 'expiries';
+  if (event.kind === 'sessionEnd') return event.how === 'expired' ? 'expiries' : 'sessions';
   if (event.kind === 'client') return event.role === undefined ? 'addresses' : 'roles';
   return event.kind === 'application' ? 'changes' : 'others';
 }

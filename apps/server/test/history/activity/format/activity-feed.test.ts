@@ -23,6 +23,7 @@ import { PersonActions } from '../../../../src/history/activity/store/person-act
 import { AuditLog } from '../../../../src/storage/audit/audit-log.ts';
 import { SessionAliases } from '../../../../src/storage/session-aliases.ts';
 import { storedFolder } from '../../../storage/files/stored-folder.ts';
+import { endLine } from '../session-end-line.ts';
 
 type Op = 'create' | 'setData' | 'delete';
 const START_MS = 10 * WINDOW_MS;
@@ -98,7 +99,11 @@ const sum = (entries: readonly ActivityEntry[]): number =>
 const pathOf = (entry: ActivityEntry) =>
   entry.kind === 'write' ? entry.write.path : 'path' in entry && entry.path;
 
-function left(session: string | null, what: 'left' | 'unitsDown' = 'left', more = 0): LoggedFacts {
+function left(
+  session: string | null,
+  what: 'left' | 'unitsDown' | 'noLeader' = 'left',
+  more = 0,
+): LoggedFacts {
   const [name, text] = [
     { en: 'Solr', zh: 'Solr' },
     { en: what, zh: what },
@@ -188,13 +193,13 @@ describe.each(SOURCES)('the feed from the %s', (source) => {
     clients.note(0x52n, '10.2.0.82:4100');
     expire(10, 0x52n, ['/solr/live_nodes/n2', '/locks/settle/lock-0000000041']);
     log.add(left('0x52'), START_MS + 11_000);
-    log.add(left(null, 'unitsDown'), START_MS + 11_000);
+    log.add(left('0x52', 'noLeader'), START_MS + 11_000);
     if (source === 'watch') {
-      log.add({ kind: 'sessionEnded', session: '0x52', how: 'closed' }, START_MS + 58_000);
-      log.add({ kind: 'sessionCause', session: '0x52', how: 'expired' }, START_MS + 400_000);
+      log.add(endLine(['0x52'], 'unknown', START_MS, START_MS + 58_000));
+      log.add(endLine(['0x52'], 'expired', START_MS, START_MS + 58_000));
     }
     const row = { kind: 'sessionEnd', atMs: START_MS + 10_000, how: 'expired', removed: 2 };
-    const effects = [{ what: 'left' }, { what: 'unitsDown' }];
+    const effects = [{ what: 'left' }, { what: 'noLeader' }];
     const filters = [
       { path: '/locks' },
       { client: '10.2.0.82' },
@@ -232,10 +237,10 @@ describe.each(SOURCES)('the feed from the %s', (source) => {
           expire(60 * group + n / 2, id, [`/services/s${n % 2}/${session}`]);
           log.add(left(session));
           if (source === 'watch')
-            log.add({ kind: 'sessionEnded', session, how: n % 3 === 0 ? 'expired' : 'closed' });
+            log.add(endLine([session], n % 3 === 0 ? 'expired' : 'unknown', START_MS, START_MS + 300_000));
         }
       const rows = groups.map((size, group) => ({
-        how: source === 'tap' || size === 1 ? 'expired' : 'disconnected',
+        how: source === 'tap' || size === 1 ? 'expired' : 'unknown',
         removed: size,
         effects: { length: size },
         ...(size > 1 && {
@@ -367,11 +372,11 @@ it('marks the total as an estimate if the range cuts a line, and as a lower boun
 
 it.each([
   [null, null],
-  ['closed', 'disconnected'],
+  ['unknown', 'unknown'],
 ] as const)('claims no cause for a removal if the session is logged as %s', async (logged, how) => {
   const { expire, feed, log } = await recording('watch');
   expire(1, 5n, ['/registry/a']);
-  if (logged !== null) log.add({ kind: 'sessionEnded', session: '0x5', how: logged });
+  if (logged !== null) log.add(endLine(['0x5'], logged, START_MS, START_MS + 9_000));
   expect((await feed()).entries).toMatchObject([{ kind: 'sessionEnd', how, client: { session: '0x5' } }]);
 });
 
@@ -383,44 +388,50 @@ it.each([
 ] as const)('gives a removal at 10 s of a session last seen at %i s the cause %s', async (seen, how) => {
   const { expire, feed, log } = await recording('watch');
   expire(10, 5n, ['/registry/a']);
-  const end = { session: '0x5', how: 'expired', seenAtMs: START_MS + seen * 1_000 } as const;
-  log.add({ kind: 'sessionCause', ...end }, START_MS + 240_000);
-  log.add({ kind: 'sessionEnded', ...end }, START_MS + 250_000);
+  log.add(endLine(['0x5'], 'expired', START_MS + seen * 1_000, START_MS + 240_000));
   const { entries } = await feed();
   expect(entries[0]).toMatchObject({ kind: 'sessionEnd', how });
   expect(entries).toHaveLength(how === null ? 2 : 1);
 });
 
-it.each([true, false])('does not explain a new leader by a standby (owner known: %s)', async (isKnown) => {
-  const { change, expire, feed, log } = await recording('watch');
-  if (isKnown) expire(1, 1n, ['/election/z-0000000001']);
-  else change(1, 'delete', '/election/z-0000000001');
-  expire(5, 3n, ['/election/a-0000000003']);
+it('attributes no new leader or moved unit to a session by timing', async () => {
+  const { expire, feed, log } = await recording('watch');
+  expire(1, 1n, ['/election/z-0000000001']);
+  log.add(left('0x1'));
+  log.add(left(null, 'unitsDown'));
   log.add({ kind: 'highlight', facts: { what: 'roleTaken', path: '/election', name: 'b', how: null } });
-  const explaining = (await feed()).entries.flatMap((entry) =>
-    entry.kind === 'sessionEnd' && entry.effects.length > 0 ? entry.client.session : [],
-  );
-  expect(explaining).toEqual(isKnown ? ['0x1'] : []);
+  const { entries } = await feed();
+  expect(entries.filter(({ kind }) => kind === 'sessionEnd')).toMatchObject([
+    { effects: [{ what: 'left' }] },
+  ]);
+  expect(entries).toHaveLength(3);
 });
 
-it.each([
-  [['/a'], 'sessionCause', 'expired', 9, undefined],
-  [['/a'], 'sessionCause', 'expired', 11, true],
-  [['/a'], 'sessionEnded', 'closed', -1, undefined],
-  [['/a'], 'sessionEnded', 'closed', 1, true],
-  [['/a', '/b'], 'sessionCause', 'expired', 30, undefined],
-] as const)(
-  'doubts that an expiry removed %j only if a delete could have come first: %s %s after %i s',
-  async (paths, kind, how, seconds, mayPrecedeEnd) => {
-    const { expire, feed, log } = await recording('watch');
-    const end = { session: '0x5', timeoutMs: 10_000 };
-    log.add({ kind, how, ...end }, START_MS + (10 + seconds) * 1_000);
-    expire(10, 5n, paths);
-    log.add({ kind: 'sessionCause', how: 'expired', ...end }, START_MS + 60_000);
-    const entry = (await feed()).entries.find((each) => each.kind === 'sessionEnd');
-    expect([entry?.how, entry?.mayPrecedeEnd]).toEqual(['expired', mayPrecedeEnd]);
-  },
-);
+it('counts all sessions of a mass end in one row, beside the count of the leader', async () => {
+  const { expire, feed, log, clients } = await recording('watch');
+  const ids = Array.from({ length: 2_000 }, (_, n) => BigInt(n + 1));
+  for (const id of ids) {
+    clients.note(id, `10.2.0.9:${id}`);
+    expire(10, id, [`/workers/w${id}`]);
+  }
+  const sessions = ids.map((id) => `0x${id.toString(16)}`);
+  log.add(endLine(sessions, 'unknown', START_MS, START_MS + 15_000));
+  log.add({ kind: 'expiries', fromMs: START_MS, atMs: START_MS + 24_000, count: 2_000 });
+  const { entries, counts } = await feed();
+  expect(entries.filter(({ kind }) => kind === 'sessionEnd')).toMatchObject([
+    { how: 'unknown', count: 2_000, leaderCount: 2_000, host: '10.2.0.9', endedAfterMs: START_MS },
+  ]);
+  expect([sum(entries), counts.writes, counts.sessions]).toEqual([2_000, 2_000, 2_000]);
+});
+
+it('lists two sessions of different hosts separately, however close their ends', async () => {
+  const { expire, feed, clients } = await recording('tap');
+  for (const id of [1n, 2n]) {
+    clients.note(id, `10.2.0.${id}:4000`);
+    expire(Number(id), id, [`/workers/w${id}`]);
+  }
+  expect((await feed()).entries).toHaveLength(2);
+});
 
 it.each(SOURCES)('joins the handover of a lock with the expiry of its holder (%s)', async (source) => {
   const { expire, feed, log } = await recording(source);

@@ -12,6 +12,7 @@ import { EventLog } from '../../../../src/history/activity/store/event-log.ts';
 import { PersonActions } from '../../../../src/history/activity/store/person-actions.ts';
 import { AuditLog } from '../../../../src/storage/audit/audit-log.ts';
 import { SessionAliases } from '../../../../src/storage/session-aliases.ts';
+import { endLine } from '../session-end-line.ts';
 
 const OWN = 9n;
 
@@ -259,8 +260,8 @@ describe('the activity of a time range', () => {
     log.add({ kind: 'zxid', zxid: 100 }, 1_000);
     log.add({ kind: 'zxid', zxid: 350 }, 60_000);
     log.add({ kind: 'notice', facts: { what: 'quorumLost' } }, 70_000);
-    log.add({ kind: 'sessionEnded', session: '0x5', how: 'closed' }, 71_000);
-    log.add({ kind: 'sessionEnded', session: '0x6', how: 'expired' }, 72_000);
+    log.add(endLine(['0x5'], 'unknown', 60_000, 71_000));
+    log.add(endLine(['0x6'], 'expired', 60_000, 72_000));
     log.add({ kind: 'zxid', zxid: 360 }, 90_000);
     const { lines, writesBy } = await listed();
     expect(writesBy).toBe('count');

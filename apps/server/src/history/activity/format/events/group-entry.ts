@@ -4,7 +4,7 @@ import type { UnwatchedPeriod } from '../../record/watch-changes.ts';
 import { mayInclude, shareWithin } from './count-changes.ts';
 import { type ChangeLine, type LineGroup, STEADY_GAP_MS } from './group-changes.ts';
 import type { ListedWrite } from './list-parts.ts';
-import type { Removal } from './session-end-entries.ts';
+import type { Removal } from './removals.ts';
 
 const LATEST_MAX = 20;
 /** Shorter activity is a burst, not a steady stream, ms. */

@@ -1,11 +1,10 @@
 import type { ActivityKind, NoticeFacts } from '@vivarium/contract';
 import { isReadOnlyJob } from '@vivarium/contract';
 import { isWithin } from '@vivarium/jute';
-import { isAt } from '../../store/client-registry.ts';
 import type { EventLog, LoggedEvent } from '../../store/event-log.ts';
 import type { PersonAction } from '../../store/person-actions.ts';
 import { joinOutages } from './join-outages.ts';
-import type { ListedWrite, TimedEntry } from './list-parts.ts';
+import type { TimedEntry } from './list-parts.ts';
 import type { Filters } from './row-filter.ts';
 
 export interface EventsRequest {
@@ -32,23 +31,11 @@ export function listedEvents(request: EventsRequest): TimedEntry[] {
   return joinOutages(events.sort((a, b) => a.atMs - b.atMs));
 }
 
-function loggedOf(
-  event: LoggedEvent,
-  { filters, isTapped, aliasOf, addressOf }: EventsRequest,
-): TimedEntry[] {
+function loggedOf(event: LoggedEvent, { filters }: EventsRequest): TimedEntry[] {
   const { path, session, client, who } = filters;
   if (path !== undefined || who !== undefined) return [];
   const { atMs } = event;
-  if (event.kind === 'sessionEnded') {
-    const id = BigInt(event.session);
-    const isOther =
-      (session !== undefined && aliasOf(id) !== session) ||
-      (client !== undefined && !isAt(addressOf(id), client));
-    return isTapped || isOther
-      ? []
-      : [{ atMs, about: 'sessions', told: endOf(id, atMs, event.how === 'expired') }];
-  }
-  // The remaining events have no client, so a session or client filter excludes them.
+  // These events have no client, so a session or client filter excludes them.
   if (session !== undefined || client !== undefined) return [];
   if (event.kind === 'alert')
     return [{ atMs, about: 'alerts', told: { kind: 'alert', atMs, alert: event.alert } }];
@@ -62,24 +49,6 @@ function loggedOf(
       told: { kind: 'event', atMs, about, facts, who: null, failover, job: null, writes: null },
     },
   ];
-}
-
-/** Builds the activity entry for a session end whose `closeSession` transaction was not observed. */
-function endOf(session: bigint, atMs: number, isUnasked: boolean): ListedWrite {
-  const unknown = { zxid: 0, path: null, note: 0, who: null, job: null, more: 0 };
-  const position = Math.round(atMs);
-  const reason = isUnasked ? 'serious' : 'filter';
-  return {
-    kind: 'write',
-    ...unknown,
-    position,
-    atMs,
-    lastAtMs: atMs,
-    session,
-    op: 'closeSession',
-    isUnasked,
-    reason,
-  };
 }
 
 function doneOf(action: PersonAction, { nameOf, isTapped, filters }: EventsRequest): TimedEntry[] {

@@ -6,14 +6,16 @@ import {
   type ActivityQuery,
 } from '@vivarium/contract';
 import type { UnwatchedPeriod } from '../../record/watch-changes.ts';
+import { sessionRecordsIn } from '../../store/session-end-store.ts';
 import type { ActivitySources } from '../events/activity-sources.ts';
 import { type ChangeLine, groupChanges } from '../events/group-changes.ts';
 import { groupEntry } from '../events/group-entry.ts';
 import { joinRepeats } from '../events/join-entries.ts';
 import type { ListItem, TimedEntry } from '../events/list-parts.ts';
+import type { Removal } from '../events/removals.ts';
 import { filtersOf } from '../events/row-filter.ts';
 import { SAME_MS } from '../events/seen-entries.ts';
-import { type Removal, sessionEndEntry } from '../events/session-end-entries.ts';
+import { isRoutine, sessionEndEntry } from '../events/session-end-entries.ts';
 import { withFirstDeletes } from '../transactions/first-deletes.ts';
 import { entryView } from './entry-view.ts';
 import type { FeedRequest } from './feed-changes.ts';
@@ -75,8 +77,8 @@ function rowsOf(
     const who = item.kind === 'event' || item.kind === 'write' ? item.who : null;
     const isInAudit = who !== null && (query.others === 'true' || who === query.othersThan);
     // Sessions that were closed normally are routine, unless the query asks for them.
-    const isRoutine = isUnfiltered && item.kind === 'write' && item.reason === 'filter';
-    if (isInAudit || isRoutine || ends.replaces(item)) return false;
+    const isClose = isUnfiltered && item.kind === 'write' && item.reason === 'filter';
+    if (isInAudit || isClose || ends.replaces(item)) return false;
     return search.hasText(searchableOf(item));
   };
   const lines = [...watched.lines, ...(tapped?.lines ?? [])].filter(
@@ -90,8 +92,9 @@ function rowsOf(
     nowMs: nowMs !== null && nowMs <= toMs ? nowMs : null,
     gaps: [...[...timed.map(({ told }) => told), ...items].flatMap(gapOf), ...watched.cut],
     folded: [...watched.folded, ...(tapped?.folded ?? [])],
-    removals: ends.rows.flatMap(({ removals }) => removals),
+    removals: ends.rows.flatMap(({ removals }) => removals.filter(({ count }) => count > 0)),
   };
+  const { expiries } = sessionRecordsIn(ends.rows.length > 0 ? sources.log.events : []);
   const roleOf = (session: bigint) => sources.clients.view(session).role?.role ?? null;
   return [
     ...timed.flatMap((each) =>
@@ -103,14 +106,23 @@ function rowsOf(
     ...groupChanges(lines).map(
       (group): Row => ({ atMs: group.atMs, kinds: ['writes'], build: () => groupEntry(group, context) }),
     ),
-    ...ends.rows.map(
-      ({ removals, effects }): Row => ({
-        atMs: (removals.at(-1) as Removal).atMs,
-        kinds: effects.length > 0 ? ['sessions', 'writes', 'applications'] : ['sessions', 'writes'],
-        build: () => sessionEndEntry(removals, effects, sources),
-      }),
-    ),
+    ...ends.rows
+      .filter(({ removals }) => !isUnfiltered || !isRoutine(removals))
+      .map(
+        ({ removals, effects }): Row => ({
+          atMs: (removals.at(-1) as Removal).atMs,
+          kinds: kindsOfEnd(removals, effects),
+          build: () => sessionEndEntry(removals, effects, expiries, sources),
+        }),
+      ),
   ];
+}
+
+function kindsOfEnd(removals: readonly Removal[], effects: readonly TimedEntry[]): ActivityKind[] {
+  const kinds: ActivityKind[] = effects.length > 0 ? ['applications'] : [];
+  if (removals.some(({ how }) => how !== null)) kinds.push('sessions');
+  if (removals.some(({ count }) => count > 0)) kinds.push('writes');
+  return kinds;
 }
 
 function rowOf(item: ListItem, kind: ActivityKind | null): Row {

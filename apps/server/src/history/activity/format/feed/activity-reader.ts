@@ -30,6 +30,7 @@ import { type ListedWrite, listedWrite, type TimedEntry } from '../events/list-p
 import { listedEvents } from '../events/listed-events.ts';
 import { OutageReader } from '../events/outage-reader.ts';
 import { type FilterDeps, filtersOf, RowFilter } from '../events/row-filter.ts';
+import { sessionEndWrites } from '../events/session-end-writes.ts';
 import { ActivityList } from '../transactions/activity-list.ts';
 import { withFirstDeletes } from '../transactions/first-deletes.ts';
 import { firstWrites } from '../transactions/first-writes.ts';
@@ -82,9 +83,11 @@ export class ActivityReader {
     const isByAuthor = (filters.session ?? filters.client ?? filters.who) !== undefined;
     const range = { fromMs, toMs: untappedMs, path: filters.path };
     const seen = wantsSeen && !isByAuthor ? watchedEntries(this.#deps, stored, actions, range) : [];
-    const events = [...(isOnlyChanges ? [] : listedEvents(request)), ...changes, ...seen].sort(
-      (a, b) => a.atMs - b.atMs,
-    );
+    const events = [
+      ...(isOnlyChanges ? [] : [...listedEvents(request), ...sessionEndWrites(request)]),
+      ...changes,
+      ...seen,
+    ].sort((a, b) => a.atMs - b.atMs);
     const isWatched = wantsSeen && isWatchedIn(this.#deps, fromMs, toMs);
     const isListed = (about: ActivityKind): boolean => kind === undefined || kind === about;
     // Hide the entries of sessions that were closed normally, unless the query has a filter or a `kind`. These entries

@@ -2,6 +2,7 @@ import { ACTIVITY_PAGE, type ActivityQuery, type CountAccuracy } from '@vivarium
 import type { UnwatchedPeriod } from '../../record/watch-changes.ts';
 import type { LoggedEvent, LoggedZnode } from '../../store/event-log.ts';
 import type { PersonAction } from '../../store/person-actions.ts';
+import { sessionRecordsIn } from '../../store/session-end-store.ts';
 import {
   type ActivitySources,
   eventsBesideTap,
@@ -14,8 +15,9 @@ import {
 import { countWithin, isLineWithin, mayInclude } from '../events/count-changes.ts';
 import type { ChangeLine } from '../events/group-changes.ts';
 import type { ListItem, TimedEntry } from '../events/list-parts.ts';
+import { type Removal, watchedRemovals } from '../events/removals.ts';
 import type { Filters } from '../events/row-filter.ts';
-import { CAUSE_MS, type Removal, watchedRemovals } from '../events/session-end-entries.ts';
+import { SAME_MS } from '../events/seen-entries.ts';
 import { ActivityList } from '../transactions/activity-list.ts';
 import { firstWrites } from '../transactions/first-writes.ts';
 import { WriteTally } from '../transactions/write-tally.ts';
@@ -71,7 +73,14 @@ export function watchedChanges(
       ? [line ?? told]
       : [];
   });
-  const around = { fromMs: fromMs - CAUSE_MS, toMs: toMs + CAUSE_MS };
+  const ends = sessionRecordsIn(stored).ends.filter(
+    (end) => end.atMs >= fromMs - SAME_MS && end.fromMs <= toMs + SAME_MS,
+  );
+  // A removal outside the range still dates the end of its session.
+  const around = {
+    fromMs: ends.reduce((first, end) => Math.min(first, end.fromMs), fromMs) - SAME_MS,
+    toMs: ends.reduce((last, end) => Math.max(last, end.atMs), toMs) + SAME_MS,
+  };
   const nearby = stored.filter(
     (event) => overlaps(event, around) && (event.kind !== 'znode' || isVisible(event)),
   );
@@ -84,8 +93,8 @@ export function watchedChanges(
     (path !== undefined && folded.some((line) => mayInclude(line, path)));
   // An estimate can be too high, so a lower bound counts only the lines that are wholly in the range.
   const inside = matching.filter((line) => line.firstAtMs >= fromMs && line.atMs <= toMs);
-  // Later events are read only for the causes. The tap may have the removals among them.
-  const removals = watchedRemovals(nearby, path).filter(({ atMs }) => atMs <= toMs);
+  // The tap may have the later removals.
+  const removals = watchedRemovals(nearby, ends, path).filter(({ atMs }) => atMs <= toMs);
   const changes = { lines, folded, notices, cut, removals };
   if (isPartial) return { ...changes, count: countWithin(inside, fromMs, toMs).count, accuracy: 'atLeast' };
   return { ...changes, count, accuracy: isEstimate ? 'about' : 'exact' };

@@ -4,10 +4,10 @@ import { type ActivitySources, isWatchedIn, NO_MASKS, zxidMarksOf } from '../eve
 import { applicationEntries, unfoldedEntries } from '../events/application-entries.ts';
 import { countFolds } from '../events/count-folds.ts';
 import { loggedFrom } from '../events/gaps.ts';
-import type { ChangeLine } from '../events/group-changes.ts';
 import type { ListItem, TimedEntry } from '../events/list-parts.ts';
 import { listedEvents } from '../events/listed-events.ts';
-import { effectsOf, hasEffects, type Removal, removalRows } from '../events/session-end-entries.ts';
+import { effectsOf, type Removal } from '../events/removals.ts';
+import { hasEffects, removalRows } from '../events/session-end-entries.ts';
 import { type FeedRequest, lockHandovers, tappedChanges, watchedChanges } from './feed-changes.ts';
 import { searchableOf } from './feed-search.ts';
 
@@ -33,12 +33,11 @@ export async function readFeedContent(sources: ActivitySources, request: FeedReq
   const starts = [untappedMs < fromMs ? null : loggedFrom(log.events, true), isTapped ? index.fromMs : null];
   const known = starts.filter((startMs) => startMs !== null);
   const removals = [...watched.removals, ...(tapped?.removals ?? [])];
-  const lines = [...watched.lines, ...(tapped?.lines ?? [])];
   const handovers = isTapped
     ? lockHandovers(sources, { ...request, fromMs: Math.max(fromMs, untappedMs + 1) })
     : [];
   const changes = [...everyApplication, ...watched.notices, ...handovers];
-  const ends = sessionEnds(sources, request, removals, changes, lines);
+  const ends = sessionEnds(sources, request, removals, changes);
   // Bursts are folded last, because a folded change can no longer join the end of its session.
   const unjoined = new Set(applications.filter((each) => !ends.parts.has(each)));
   return {
@@ -57,13 +56,12 @@ export async function readFeedContent(sources: ActivitySources, request: FeedReq
 
 /** Joins removals with their effects, and tells which other entries their rows replace. */
 function sessionEnds(
-  { aliases }: ActivitySources,
+  { aliases, clients }: ActivitySources,
   { fromMs, toMs, search }: FeedRequest,
   removals: readonly Removal[],
   changes: readonly TimedEntry[],
-  lines: readonly ChangeLine[],
 ) {
-  const effects = effectsOf(removals, changes, lines, (id) => aliases.of(id));
+  const effects = effectsOf(removals, changes, (id) => aliases.of(id));
   const searchable = (removal: Removal) => ({
     session: removal.session,
     texts: [
@@ -74,7 +72,8 @@ function sessionEnds(
   const matching = removals.filter(
     (each) => each.isMatch && each.atMs >= fromMs && each.atMs <= toMs && search.isOfClient(searchable(each)),
   );
-  const rows = removalRows(matching.filter((removal) => search.hasText(searchable(removal)))).map((row) => ({
+  const found = matching.filter((removal) => search.hasText(searchable(removal)));
+  const rows = removalRows(found, (session) => clients.hostOf(session)).map((row) => ({
     removals: row,
     effects: hasEffects(row) ? row.flatMap((removal) => effects.get(removal) ?? []) : [],
   }));

@@ -2,7 +2,6 @@ import type { ActivityPage } from '@vivarium/contract';
 import { isWithin } from '@vivarium/jute';
 import type { ActivitySources } from '../events/activity-sources.ts';
 import { mayInclude } from '../events/count-changes.ts';
-import { removalRows } from '../events/session-end-entries.ts';
 import type { FeedRequest } from './feed-changes.ts';
 import { type FeedContent, kindOf } from './feed-content.ts';
 import { searchableOf } from './feed-search.ts';
@@ -19,7 +18,7 @@ export function feedTotals(
     if (kind !== null && kind !== 'writes' && !ends.replaces(each.told))
       counts[kind] += each.told.kind === 'application' ? 1 + each.told.more : 1;
   }
-  const watchedEnds = removalRows(ends.matching.filter(({ zxid }) => zxid === null)).flat();
+  const watchedEnds = ends.matching.filter(({ end }) => end !== undefined);
   counts.sessions += (tapped?.sessions ?? 0) + watchedEnds.length;
   const own = ownWrites(sources, { ...request, toMs: untappedMs });
   const estimated = estimates.reduce((sum, item) => sum + (item.kind === 'fold' ? item.writes : 0), 0);

@@ -8,6 +8,7 @@ import { latestEvents } from '../events/latest-events.ts';
 import type { TimedEntry } from '../events/list-parts.ts';
 import { listedEvents } from '../events/listed-events.ts';
 import { filtersOf } from '../events/row-filter.ts';
+import { sessionEndWrites } from '../events/session-end-writes.ts';
 import { entryView } from './entry-view.ts';
 import { RecentEvents } from './recent-events.ts';
 
@@ -74,7 +75,7 @@ export class LatestReader {
       addressOf: (id: bigint) => clients.addressOf(id),
     };
     const filters = filtersOf({ path });
-    const listed = listedEvents({
+    const request = {
       ...sources,
       ...names,
       log: { events },
@@ -83,7 +84,8 @@ export class LatestReader {
       fromMs,
       toMs,
       filters,
-    });
+    };
+    const listed = [...listedEvents(request), ...sessionEndWrites(request)];
     const isAudited = ({ told }: TimedEntry): boolean => told.kind === 'event' && told.who !== null;
     const stored = [...events, ...(sources.unlogged?.() ?? [])];
     const all = [

@@ -83,7 +83,7 @@ export class RecentEvents {
         return event.facts && 'path' in event.facts && isWithin(event.facts.path, path)
           ? event.facts.what
           : null;
-      case 'sessionEnded':
+      case 'sessionEnd':
         return path === '/' && level !== 'important' ? event.how : null;
       case 'notice':
       case 'alert':

@@ -3,8 +3,8 @@ import { INDEXED_OPS, RowFlag, type TxnSegment } from '@vivarium/observe';
 import { WINDOW_MS } from '../../record/seen-changes.ts';
 import type { ChangeLine } from '../events/group-changes.ts';
 import { listedWrite } from '../events/list-parts.ts';
+import { PATHS_MAX, type Removal } from '../events/removals.ts';
 import type { RowFilter } from '../events/row-filter.ts';
-import { PATHS_MAX, type Removal } from '../events/session-end-entries.ts';
 
 const CREATE = INDEXED_OPS.indexOf('create');
 const DELETE = INDEXED_OPS.indexOf('delete');
@@ -105,7 +105,6 @@ export class WriteTally {
         atMs,
         zxid,
         how: this.#how,
-        isPartOfEnd: true,
         count: 0,
         paths: [],
         isMatch: false,

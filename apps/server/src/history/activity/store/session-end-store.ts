@@ -1,0 +1,27 @@
+import { currentSessionEnds, type SessionRecords } from '@vivarium/timeline';
+import type { SessionEndStore } from '../../../source/sessions/session-ends.ts';
+import type { EventLog, LoggedEvent } from './event-log.ts';
+
+/** Returns the current records of session ends among `events`, and the leader's counts. */
+export function sessionRecordsIn(events: readonly LoggedEvent[]): SessionRecords {
+  return {
+    ends: currentSessionEnds(events.filter((event) => event.kind === 'sessionEnd')),
+    expiries: events.filter((event) => event.kind === 'expiries'),
+  };
+}
+
+export function sessionEndStore(log: Pick<EventLog, 'events' | 'add'>): SessionEndStore {
+  return {
+    get stored() {
+      return sessionRecordsIn(log.events);
+    },
+    add({ ends, expiries }) {
+      for (const end of ends) {
+        // The transaction index already has these, and short commands close thousands a day.
+        if (end.how !== 'closed' || end.evidence[0] !== 'tap')
+          log.add({ kind: 'sessionEnd', ...end }, end.atMs);
+      }
+      for (const each of expiries) log.add({ kind: 'expiries', ...each }, each.atMs);
+    },
+  };
+}

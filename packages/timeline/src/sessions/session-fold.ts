@@ -1,0 +1,251 @@
+// ZooKeeper tells nobody why another client's session ended, so polling shows only that a session is no longer listed.
+// This fold turns the readings into records, and gives a cause only with direct evidence: the closing transaction, an
+// embedded member's report, a log line, or a session that was seen connected but silent and was gone after its deadline.
+//
+// For example, a process with 200 sessions is killed. The next `dump` lacks them, which gives one record with a count of
+// 200 and an unknown cause. The leader's count of expiries rises by 200, which is a separate record.
+
+import { HOUR_MS } from '../model/time-units.ts';
+import {
+  type ConnectionsReading,
+  type Departure,
+  type DumpReading,
+  ListedSessions,
+} from './listed-sessions.ts';
+import {
+  currentSessionEnds,
+  type ExpiryCount,
+  expiriesAround,
+  listOfSessions,
+  type SessionEnd,
+  type SessionEndCause,
+  sessionsOf,
+} from './session-end.ts';
+import { ENDED_TOGETHER_MS, SLOW_REPLY_MS } from './session-times.ts';
+
+/** Records stay in memory, and can be corrected, for this long. */
+const KEPT_MS = HOUR_MS;
+/** More sessions than this that end together fill further records, which bounds the size of a stored line. */
+const RECORD_SESSIONS_MAX = 5_000;
+
+export interface SessionRecords {
+  readonly ends: readonly SessionEnd[];
+  readonly expiries: readonly ExpiryCount[];
+}
+
+export interface SessionFoldOptions {
+  /** Starts the ID of each new record. It must differ from that of every earlier run. */
+  readonly idPrefix: string;
+  readonly stored: SessionRecords;
+  readonly isOwn: (session: bigint, timeoutMs: number | null) => boolean;
+}
+
+export interface SessionReport {
+  readonly session: bigint;
+  readonly how: 'expired' | 'closed';
+  readonly source: 'tap' | 'member';
+  readonly atMs: number;
+  readonly ephemerals?: number | undefined;
+}
+
+type Ending = Departure & { readonly how: SessionEndCause };
+
+const isReported = ({ evidence: [source] }: Pick<SessionEnd, 'evidence'>): boolean =>
+  source === 'tap' || source === 'member';
+
+export class SessionFold {
+  readonly listed = new ListedSessions();
+  readonly #options: SessionFoldOptions;
+  readonly #ends = new Map<string, SessionEnd>();
+  /** The ID of the record that has each ended session. */
+  readonly #recordIds = new Map<bigint, string>();
+  /** Ends that the next step puts into records. */
+  readonly #waiting = new Map<bigint, Ending>();
+  /** Sessions that the next step takes out of their records. */
+  readonly #misplaced = new Map<string, Set<bigint>>();
+  /** Sessions that a log names as expired, but that have not been missed yet. */
+  readonly #logged = new Set<bigint>();
+  readonly #totals = new Map<string, { readonly total: number; readonly atMs: number }>();
+  #expiries: readonly ExpiryCount[];
+  #newExpiries: ExpiryCount[] = [];
+  #changed = new Map<string, SessionEnd>();
+  #lastId = 0;
+
+  constructor(options: SessionFoldOptions) {
+    this.#options = options;
+    for (const end of currentSessionEnds(options.stored.ends)) this.#put(end);
+    this.#changed.clear();
+    this.#expiries = options.stored.expiries;
+  }
+
+  /** The records of the last hour. */
+  get records(): SessionRecords {
+    return { ends: [...this.#ends.values()], expiries: this.#expiries };
+  }
+
+  /** Returns null if the session is not known to have ended. */
+  causeOf(session: bigint): SessionEndCause | null {
+    return this.#endOf(session)?.how ?? null;
+  }
+
+  /** Takes a session that a transaction or a member reports as opened. */
+  open(session: bigint, host: string | null, timeoutMs: number, atMs: number): void {
+    if (this.causeOf(session) === null) this.listed.open(session, host, timeoutMs, atMs);
+  }
+
+  readConnections(reading: ConnectionsReading): void {
+    const connections = reading.connections.filter(({ session }) => this.#isAlive(session, reading.fromMs));
+    this.#depart(this.listed.readConnections({ ...reading, connections }));
+  }
+
+  readDump(reading: DumpReading): void {
+    const deadlines = new Map([...reading.deadlines].filter(([id]) => this.#isAlive(id, reading.atMs)));
+    this.#depart(this.listed.readDump({ ...reading, deadlines }));
+  }
+
+  /** Takes a member's total of expired sessions. It starts at 0 with the member's process. */
+  readExpiryTotal(member: string, total: number, atMs: number): void {
+    const earlier = this.#totals.get(member);
+    this.#totals.set(member, { total, atMs });
+    if (earlier === undefined || total <= earlier.total) return;
+    const fromMs = Math.min(earlier.atMs, atMs) - SLOW_REPLY_MS;
+    this.#newExpiries.push({ fromMs, atMs, count: total - earlier.total });
+  }
+
+  /** Takes the end of a session with its cause. That replaces whatever polling has shown. */
+  report({ session, how, source, atMs, ephemerals }: SessionReport): void {
+    const earlier = this.#endOf(session);
+    if (earlier !== undefined && isReported(earlier)) return;
+    this.#logged.delete(session);
+    const known = this.#withdraw(session) ?? this.listed.remove(session, source, atMs);
+    const signs = how === 'expired' && known.evidence.includes('silence') ? (['silence'] as const) : [];
+    const facts = { how, fromMs: atMs, atMs, ephemerals: ephemerals ?? known.ephemerals };
+    this.#waiting.set(session, { ...known, ...facts, evidence: [source, ...signs] });
+  }
+
+  /** Takes a session that a member's log names as expired. */
+  readLoggedExpiry(session: bigint): void {
+    if (this.listed.get(session) !== undefined) this.#logged.add(session);
+    const known = this.causeOf(session) === 'unknown' ? this.#withdraw(session) : undefined;
+    if (known !== undefined)
+      this.#waiting.set(session, { ...known, how: 'expired', evidence: [...known.evidence, 'log'] });
+  }
+
+  /** Puts what was read since the last step into records. Returns those that are new or corrected. */
+  step(nowMs: number): SessionRecords {
+    for (const [id, sessions] of this.#misplaced) {
+      const end = this.#ends.get(id);
+      if (end === undefined) continue;
+      this.#revise(end, listOfSessions(sessionsOf(end).filter(({ session }) => !sessions.has(session))));
+    }
+    this.#misplaced.clear();
+    this.#record([...this.#waiting.values()]);
+    this.#waiting.clear();
+    const expiries = this.#newExpiries.splice(0);
+    this.#expiries = [...this.#expiries, ...expiries].filter(({ atMs }) => nowMs - atMs < KEPT_MS);
+    for (const end of this.#ends.values()) {
+      if (end.how === 'unknown' && this.#isProvenExpired(end)) this.#revise(end, { how: 'expired' });
+      if (end.count === 0 || nowMs - end.atMs >= KEPT_MS) this.#forget(end);
+    }
+    const ends = [...this.#changed.values()];
+    this.#changed = new Map();
+    return { ends, expiries };
+  }
+
+  /** A silent client may have woken up and closed its session, so a server that counts expiries must have counted it. */
+  #isProvenExpired(end: SessionEnd): boolean {
+    if (!end.evidence.includes('silence')) return false;
+    const isOfThisRun = end.id.startsWith(this.#options.idPrefix);
+    return (isOfThisRun && this.#totals.size === 0) || expiriesAround(this.#expiries, end) >= end.count;
+  }
+
+  #endOf(session: bigint): Pick<SessionEnd, 'how' | 'evidence' | 'atMs'> | undefined {
+    return this.#waiting.get(session) ?? this.#ends.get(this.#recordIds.get(session) ?? '');
+  }
+
+  /** Whether a session that is listed at `atMs` lives. If so, an end that polling has found was wrong and is withdrawn. */
+  #isAlive(session: bigint, atMs: number): boolean {
+    const end = this.#endOf(session);
+    if (end === undefined) return true;
+    if (isReported(end) || atMs <= end.atMs + SLOW_REPLY_MS) return false;
+    this.#withdraw(session);
+    return true;
+  }
+
+  #depart(departures: readonly Departure[]): void {
+    for (const departure of departures) {
+      const { session, evidence } = departure;
+      const cause = this.#logged.delete(session)
+        ? ({ how: 'expired', evidence: [...evidence, 'log'] } as const)
+        : ({ how: 'unknown' } as const);
+      this.#waiting.set(session, { ...departure, ...cause });
+    }
+  }
+
+  #withdraw(session: bigint): Departure | undefined {
+    const waiting = this.#waiting.get(session);
+    this.#waiting.delete(session);
+    const end = this.#ends.get(this.#recordIds.get(session) ?? '');
+    if (end === undefined) return waiting;
+    this.#recordIds.delete(session);
+    this.#misplaced.set(end.id, (this.#misplaced.get(end.id) ?? new Set<bigint>()).add(session));
+    const hex = `0x${session.toString(16)}`;
+    const client = end.clients.find(({ sessions }) => sessions.includes(hex));
+    const { host = null, timeoutMs = null, ephemerals = null } = client ?? {};
+    return {
+      session,
+      host,
+      timeoutMs,
+      ephemerals,
+      fromMs: end.fromMs,
+      atMs: end.atMs,
+      evidence: end.evidence,
+    };
+  }
+
+  /** Polled ends share a record if they have the same bounds. Reported ends join the latest record of their kind. */
+  #record(endings: readonly Ending[]): void {
+    const open = new Map<string, { end: SessionEnd; readonly added: Ending[] }>();
+    const keyOf = (end: Pick<SessionEnd, 'how' | 'evidence' | 'isOwn' | 'fromMs' | 'atMs'>): string =>
+      `${end.how} ${end.evidence} ${end.isOwn} ${isReported(end) || [end.fromMs, end.atMs]}`;
+    if (endings.length > 0)
+      for (const end of this.#ends.values()) if (isReported(end)) open.set(keyOf(end), { end, added: [] });
+    const close = (key: string): void => {
+      const { end, added = [] } = open.get(key) ?? {};
+      if (end === undefined || added.length === 0) return;
+      const atMs = added.reduce((last, each) => Math.max(last, each.atMs), end.atMs);
+      this.#revise(end, { atMs, ...listOfSessions([...sessionsOf(end), ...added]) });
+    };
+    for (const ending of endings) {
+      const { session, timeoutMs, how, evidence, fromMs, atMs } = ending;
+      const facts = { how, evidence, isOwn: this.#options.isOwn(session, timeoutMs), fromMs, atMs };
+      const key = keyOf(facts);
+      const latest = open.get(key);
+      const hasRoom = latest !== undefined && latest.end.count + latest.added.length < RECORD_SESSIONS_MAX;
+      if (hasRoom && fromMs >= latest.end.fromMs && fromMs - latest.end.fromMs <= ENDED_TOGETHER_MS) {
+        latest.added.push(ending);
+        continue;
+      }
+      close(key);
+      this.#lastId += 1;
+      const id = `${this.#options.idPrefix}${this.#lastId}`;
+      open.set(key, { end: { id, revision: 0, ...facts, count: 0, clients: [] }, added: [ending] });
+    }
+    for (const key of open.keys()) close(key);
+  }
+
+  #revise(end: SessionEnd, change: Partial<SessionEnd>): void {
+    this.#put({ ...end, ...change, revision: end.revision + Number(!this.#changed.has(end.id)) });
+  }
+
+  #put(end: SessionEnd): void {
+    this.#ends.set(end.id, end);
+    this.#changed.set(end.id, end);
+    for (const { session } of sessionsOf(end)) this.#recordIds.set(session, end.id);
+  }
+
+  #forget(end: SessionEnd): void {
+    this.#ends.delete(end.id);
+    for (const { session } of sessionsOf(end)) this.#recordIds.delete(session);
+  }
+}
