@@ -12,6 +12,7 @@ import type { CliCommand } from './run-command.ts';
 import { SERVER_HELP } from './server/server-arguments.ts';
 import { STATUS_HELP } from './status-help.ts';
 import { ACCESS_HELP, CHECK_HELP, SCHEMA_HELP, SERVE_HELP } from './team/team-help.ts';
+import { EXPORT_HELP, IMPORT_HELP } from './transfer/transfer-help.ts';
 import { UP_HELP } from './up-help.ts';
 
 /** All commands, in the order of `vivarium --help`. A command's code is imported only when it runs. */
@@ -35,6 +36,16 @@ export const COMMANDS: Readonly<Record<string, CliCommand>> = {
     summary: 'inspect the files of stopped or broken members',
     help: OPEN_HELP,
     run: async (args) => (await import('./open.ts')).openCommand(args),
+  },
+  import: {
+    summary: 'create, update and optionally delete znodes to match a directory or file',
+    help: IMPORT_HELP,
+    run: async (args) => (await import('./transfer/import-command.ts')).importCommand(args),
+  },
+  export: {
+    summary: 'save a subtree to a directory or file',
+    help: EXPORT_HELP,
+    run: async (args) => (await import('./transfer/export-command.ts')).exportCommand(args),
   },
   backup: {
     summary: 'back up a running ensemble to a directory or S3, or list backups',

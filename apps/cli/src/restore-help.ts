@@ -23,11 +23,13 @@ data directory (DATA or DATA,LOGS), or a Vivarium data directory with tap histor
 
 With --subtree, it writes to a running ensemble instead, after showing a preview and asking for the znode's name.
 
-  --subtree PATH               subtree to restore; znodes created later are kept
+  --subtree PATH               subtree to restore
+  --prune                      also delete znodes that were created later
   --connect HOST:PORT,…        target ensemble; the "vivarium up" credential, TLS and proxy options also apply
   --dry-run                    show only the preview
   --write                      write without confirmation
   --unlock REASON              unlock a locked ensemble, such as one tagged PROD; the audit log records the reason
   --allow-unchecked            write values above 1 MiB even if a member's jute.maxbuffer could not be checked
+  --allow-harmful              prune even if that would harm a known application, such as Kafka
   --data DIR                   directory for the audit log and undo record (default: .vivarium)
 `;

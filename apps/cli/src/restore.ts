@@ -1,7 +1,6 @@
-import { posix } from 'node:path';
-import { createInterface } from 'node:readline';
 import { printable } from '@vivarium/host';
 import { folderReport, restoreFolder, restoreSubtree, type SubtreeOptions } from '@vivarium/server';
+import { confirmName } from './confirm-name.ts';
 import { noEnsemble, parseWithConnection } from './connection-flags.ts';
 import { onStopOrHangUp } from './hang-up.ts';
 import { printLine } from './serve-page.ts';
@@ -22,6 +21,8 @@ const FOR_SUBTREE = {
   write: { type: 'boolean' },
   'dry-run': { type: 'boolean' },
   'allow-unchecked': { type: 'boolean' },
+  'allow-harmful': { type: 'boolean' },
+  prune: { type: 'boolean' },
 } as const;
 const OPTIONS = {
   ...SOURCE_OPTIONS,
@@ -33,7 +34,7 @@ const OPTIONS = {
 type Flags = Parameters<typeof sourceOf>[0] &
   Partial<Record<'to' | 'epoch' | 'subtree' | 'data' | 'unlock', string>> &
   Partial<Record<'persistent' | 'keeper' | 'chroot-only' | 'accept-loss', boolean>> &
-  Partial<Record<'write' | 'dry-run' | 'allow-unchecked', boolean>>;
+  Partial<Record<'write' | 'dry-run' | 'allow-unchecked' | 'allow-harmful' | 'prune', boolean>>;
 type Source = Omit<SubtreeOptions, 'path' | 'connection' | 'print' | 'confirm'>;
 
 /** Runs `vivarium restore`. */
@@ -88,24 +89,13 @@ async function intoEnsemble(
   source: Source,
   typed: string,
   connection: SubtreeOptions['connection'] | null,
-  { data, write, unlock: unlockReason, 'dry-run': isDry, 'allow-unchecked': allowsUnchecked }: Flags,
+  { data, write, unlock: unlockReason, 'dry-run': isDry, ...flags }: Flags,
 ): Promise<number> {
   if (connection === null) throw noEnsemble();
   const path = typed.replace(/(?<=.)\/+$/, '');
   if (!path.startsWith('/')) throw new UsageError(`--subtree ${typed}: must be a znode path, such as /app`);
-  const name = posix.basename(path) || '/';
-  const confirm = async (): Promise<boolean> => {
-    if (isDry === true || write === true) return isDry !== true;
-    printLine(printable(`To apply these changes, type ${name} and press Enter:`));
-    const lines = createInterface({ input: process.stdin, signal: source.signal });
-    try {
-      for await (const line of lines) return line.trim() === name;
-      return false;
-    } finally {
-      // An open terminal would keep the process alive.
-      lines.close();
-    }
-  };
+  const confirm = async (): Promise<boolean> =>
+    isDry !== true && (write === true || (await confirmName(path, source.signal)));
   const withData = { ...connection, ...(data !== undefined && { dataDir: data }) };
   const outcome = await restoreSubtree({
     ...source,
@@ -114,7 +104,9 @@ async function intoEnsemble(
     print: printLine,
     confirm,
     unlockReason,
-    allowsUnchecked,
+    allowsUnchecked: flags['allow-unchecked'],
+    allowsHarm: flags['allow-harmful'],
+    prunes: flags.prune,
   });
   if (outcome === 'declined') printLine('Nothing was written.');
   return outcome === 'done' || isDry === true ? 0 : 1;

@@ -23,5 +23,8 @@ export { type CheckedTeam, checkTeam } from './main/team/check-team.ts';
 export { type AccessQuestion, explainAccess } from './main/team/explain-access.ts';
 export { serveTeam, type TeamOptions, type TeamServer } from './main/team/serve-team.ts';
 export { readTeamFile } from './main/team/team-file.ts';
+export type { CommandOptions } from './main/transfer/command-api.ts';
+export { exportTree } from './main/transfer/export-tree.ts';
+export { type ImportOptions, type ImportReport, importTree } from './main/transfer/import-tree.ts';
 export { discoveringChoice } from './source/ensemble/discovering-choice.ts';
 export { openTunnel } from './source/tunnels/tunnels.ts';

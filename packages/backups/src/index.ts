@@ -8,6 +8,7 @@ export {
   timeText,
   warningLines,
 } from './choose/restore-point.ts';
+export { unreadWithin } from './choose/unread-znodes.ts';
 export { checksOf } from './examine/checks.ts';
 export { copyView } from './examine/copy-views.ts';
 export type { FileTexts } from './examine/en.ts';

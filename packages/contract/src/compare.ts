@@ -18,8 +18,8 @@ export const compareBody = Type.Object(
 export type CompareBody = Static<typeof compareBody>;
 
 /**
- * Stores the other side's state of chosen items (`differs` and `onlyOther`) of the `compare` job `id` as an upload, which
- * is then imported. Fails with SUBTREE_CHANGED if the data of a chosen znode has changed since the comparison began.
+ * Stores the other side's state of chosen items of the `compare` job `id` as an upload. Its import also deletes the
+ * chosen `onlyHere` items. Fails with SUBTREE_CHANGED if the data of a chosen znode has changed since the comparison began.
  */
 export const chooseDifferencesBody = Type.Object(
   {

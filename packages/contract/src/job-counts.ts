@@ -16,6 +16,7 @@ export type PlanCount =
   | 'hidden'
   | 'kept'
   | 'masked'
+  | 'uncompared'
   | 'aclNeeded'
   | 'remaining'
   | 'forbidden'
@@ -86,7 +87,7 @@ interface CountsOf {
     | 'withoutAcl'
     | 'withoutKind';
   readonly importPlan: PlanCount;
-  readonly import: OutcomeCount | 'created' | 'changed';
+  readonly import: OutcomeCount | 'created' | 'changed' | 'deleted';
   readonly replacePlan: PlanCount;
   readonly replace: OutcomeCount | 'changed' | 'masked';
   readonly restorePlan: PlanCount;

@@ -169,14 +169,20 @@ export type RestoreWarning = Static<typeof restoreWarnings>['warnings'][number];
  * ephemeral or of another kind), skipped (ephemeral in the past state), hidden, failed, bytes.
  */
 export const restorePlanBody = Type.Object(
-  { path: znodePath, at: fixedMoment, below: Type.Boolean() },
+  {
+    path: znodePath,
+    at: fixedMoment,
+    below: Type.Boolean(),
+    /** With `below`: also deletes the znodes that did not exist then. They count as `delete`, or else as `kept`. */
+    prune: Type.Optional(Type.Boolean()),
+  },
   noExtraKeys,
 );
 export type RestorePlanBody = Static<typeof restorePlanBody>;
 
 /**
- * Request body that starts a `restore` job, which resets znodes to a past state. Znodes created since then are not
- * deleted.
+ * Request body that starts a `restore` job, which resets znodes to a past state. Znodes created since then are
+ * deleted only if its `plan` was made with `prune`.
  *
  * The job's `counts` are: created, changed, same, kept, skipped (ephemeral in the past state), failed. `kept` counts
  * znodes that are left alone because they are now ephemeral or of another kind. The job's result lists the kept and

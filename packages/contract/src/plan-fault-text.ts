@@ -4,6 +4,10 @@ export const PLAN_FAULT_TEXTS = {
     meaning: 'The move would lose a sequence counter or a quota.',
     next: 'Check its plan to see which ones, and confirm the loss. In scripts, send “guard.acceptLoss”.',
   },
+  MOVE_EPHEMERAL: {
+    meaning: 'The ephemeral znode {about} belongs to a live session, so it cannot be moved.',
+    next: 'Stop its client or delete that znode first, or copy the subtree instead.',
+  },
   MOVE_INCOMPLETE: {
     meaning: 'Nothing was moved because some znodes cannot be copied.',
     next: 'Preview the move to see which ones. Fix the cause, or leave them out of the selection.',
@@ -19,5 +23,29 @@ export const PLAN_FAULT_TEXTS = {
   INSIDE_WORD: {
     meaning: 'The text also occurs inside a longer number or name.',
     next: 'Send “wholeWords”: true to skip those matches, or false to replace them too.',
+  },
+  PRUNE_ROOT: {
+    meaning: 'The root of the tree cannot be pruned.',
+    next: 'Choose a path below /, or do not prune.',
+  },
+  PRUNE_EMPTY: {
+    meaning: 'The source is empty, so pruning would delete the whole subtree.',
+    next: 'Check that you chose the right source. To delete a subtree, use Delete.',
+  },
+  PRUNE_PARTIAL: {
+    meaning: 'The source contains only part of its subtree, so it does not show which znodes to delete.',
+    next: 'Use a complete export or backup, or do not prune.',
+  },
+  PRUNE_ERRORS: {
+    meaning: 'The source has errors, so it does not show which znodes to delete.',
+    next: 'Preview it without pruning to see the errors, and fix them.',
+  },
+  PRUNE_NO_UNDO: {
+    meaning: 'Pruning requires an undo, but this plan could not be undone completely.',
+    next: 'Prune smaller subtrees, or preview the plan without pruning to see its warnings.',
+  },
+  ROOT_GUESSED: {
+    meaning: 'The root of the source was guessed, and pruning with the wrong root would delete other znodes.',
+    next: 'Check the root, and confirm it. In scripts, send the upload’s “guessedRoot” as “confirmRoot”.',
   },
 } as const;

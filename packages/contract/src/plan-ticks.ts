@@ -14,7 +14,12 @@ const marks = Type.Array(Type.Object({ path: znodePath, isTicked: Type.Boolean()
  * follow the path of its copy.
  */
 export const planTicks = Type.Object(
-  { subtrees: Type.Optional(marks), znodes: Type.Optional(marks) },
+  {
+    subtrees: Type.Optional(marks),
+    znodes: Type.Optional(marks),
+    /** Leaves each `delete` without a mark unticked. */
+    deletes: Type.Optional(Type.Literal(false)),
+  },
   noExtraKeys,
 );
 export type PlanTicks = Static<typeof planTicks>;

@@ -34,8 +34,12 @@ const planWarning = Type.Union([
   Type.Literal('undoOverQuota'),
   /** No undo can create an ancestor that the job deletes, or that it empties so that the servers may remove it. */
   Type.Literal('undoNeedsParent'),
-  /** The value is JSON, and is not after the replacement. */
+  /** The value is JSON, and the new one is not. */
   Type.Literal('breaksJson'),
+  /** The value is valid YAML, XML or properties, and the new one is not. */
+  Type.Literal('breaksSyntax'),
+  /** A new value is not valid in the format that its name or its beginning indicates. */
+  Type.Literal('badSyntax'),
   /** A replaced text is part of a longer number or name, as `10.0.0.1` is of `10.0.0.12`. */
   Type.Literal('insideWord'),
   /** The write exceeds the default `jute.maxbuffer`, and the job's `uncheckedMembers` have not accepted its size. */
@@ -75,6 +79,8 @@ const planValue = Type.Object(
     /** Whether the value goes on before and after the excerpt. */
     isCutBefore: Type.Boolean(),
     isCutAfter: Type.Boolean(),
+    /** Set if the znode has no data at all, which differs from empty data. */
+    isNull: Type.Optional(Type.Literal(true)),
     isMasked: Type.Boolean(),
   },
   noExtraKeys,
@@ -118,6 +124,10 @@ const planRow = Type.Object(
     data: Type.Optional(Type.Object({ before: orNull(planValue), after: planValue }, noExtraKeys)),
     /** On request: both values of a `change` as base64, unless they are masked or the plan lacks the old one. */
     whole: Type.Optional(Type.Object({ before: Type.String(), after: Type.String() }, noExtraKeys)),
+    /** For a `delete`: the size of the value, if it is known. */
+    bytes: Type.Optional(Type.Integer()),
+    /** Set for a `change` of a masked value that may equal the new one. Counted as `uncompared`. */
+    isUncompared: Type.Optional(Type.Literal(true)),
     /** For a `delete` of a move: the path of the znode's copy. */
     movedTo: Type.Optional(znodePath),
     /** Set for a `delete` that is known to fail or be skipped, or whose znode keeps a child. Counted as `remaining`. */
@@ -151,6 +161,8 @@ export const planRowsQuery = Type.Object(
     id: Type.String({ pattern: '^[a-z0-9-]{1,40}$' }),
     /** Number of rows to skip. */
     from: Type.Optional(Type.String({ pattern: '^[0-9]{1,8}$' })),
+    /** Most rows in the page. Default: PLAN_ROWS_PAGE. */
+    limit: Type.Optional(Type.String({ pattern: '^[1-9][0-9]{0,3}$' })),
     /** Returns only the rows with this warning or, for `none`, those that write nothing. */
     only: Type.Optional(Type.Union([...planWarning.anyOf, Type.Literal('none')])),
     /** Adds `whole` to the rows. A page of large values then has fewer rows. */
@@ -160,7 +172,7 @@ export const planRowsQuery = Type.Object(
 );
 export type PlanRowsQuery = Static<typeof planRowsQuery>;
 
-/** Up to PLAN_ROWS_PAGE rows, in the order in which the job carries them out. */
+/** A page of rows, in the order in which the job carries them out. */
 export const planRows = Type.Object(
   { from: Type.Integer(), rows: Type.Array(planRow), more: Type.Boolean() },
   noExtraKeys,

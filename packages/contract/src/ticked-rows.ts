@@ -4,7 +4,7 @@ import type { PlanTicks } from './plan-ticks.ts';
 export type TickableRow = Pick<PlanRow, 'op' | 'path' | 'movedTo'>;
 
 /** Returns the test whether a row is ticked. The page and the job both decide by it. */
-export function tickedBy({ subtrees = [], znodes = [] }: PlanTicks): (row: TickableRow) => boolean {
+export function tickedBy({ subtrees = [], znodes = [], deletes }: PlanTicks): (row: TickableRow) => boolean {
   const below = new Map(subtrees.map(({ path, isTicked }) => [path, isTicked]));
   const own = new Map(znodes.map(({ path, isTicked }) => [path, isTicked]));
   const needed = new Set(
@@ -13,7 +13,8 @@ export function tickedBy({ subtrees = [], znodes = [] }: PlanTicks): (row: Ticka
   const retained = new Set(subtrees.flatMap(({ path, isTicked }) => (isTicked ? [] : upFrom(path))));
   return (row) => {
     const path = row.movedTo ?? row.path;
-    const isMarked = below.get(upFrom(path).find((up) => below.has(up)) ?? '') ?? true;
+    const mark = below.get(upFrom(path).find((up) => below.has(up)) ?? '');
+    const isMarked = mark ?? true;
     switch (row.op) {
       case 'create':
         return isMarked || needed.has(path);
@@ -22,7 +23,7 @@ export function tickedBy({ subtrees = [], znodes = [] }: PlanTicks): (row: Ticka
       case 'change':
         return own.get(path) ?? isMarked;
       case 'delete':
-        return isMarked && !retained.has(path);
+        return (mark ?? deletes ?? true) && !retained.has(path);
       case 'none':
         return false;
     }
@@ -31,15 +32,15 @@ export function tickedBy({ subtrees = [], znodes = [] }: PlanTicks): (row: Ticka
 
 /** Ticks or unticks a row. A znode that is created or deleted takes its descendants with it. */
 export function withTick(
-  { subtrees = [], znodes = [] }: PlanTicks,
+  { subtrees = [], znodes = [], ...defaults }: PlanTicks,
   row: TickableRow,
   isTicked: boolean,
 ): PlanTicks {
   const mark = { path: row.movedTo ?? row.path, isTicked };
   if (row.op === 'change' || row.op === 'counter')
-    return { subtrees, znodes: [...znodes.filter(({ path }) => path !== mark.path), mark] };
+    return { ...defaults, subtrees, znodes: [...znodes.filter(({ path }) => path !== mark.path), mark] };
   const isOutside = ({ path }: typeof mark): boolean => !upFrom(path).includes(mark.path);
-  return { subtrees: [...subtrees.filter(isOutside), mark], znodes: znodes.filter(isOutside) };
+  return { ...defaults, subtrees: [...subtrees.filter(isOutside), mark], znodes: znodes.filter(isOutside) };
 }
 
 /** Returns a path and its ancestors, nearest first. */

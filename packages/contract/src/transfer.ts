@@ -48,6 +48,8 @@ export const exportTail = Type.Object(
     nodes: Type.Integer(),
     /** Paths that could not be read, with their error codes. */
     missed: Type.Array(Type.Tuple([Type.String(), Type.String()])),
+    /** Set if only selected znodes of the subtree were exported. */
+    isPartial: Type.Optional(Type.Literal(true)),
   },
   noExtraKeys,
 );
@@ -128,8 +130,10 @@ export const uploadQuery = Type.Object({
   pasted: Type.Optional(Type.Literal('true')),
   /** Skips the first row of a table. */
   header: Type.Optional(Type.Literal('true')),
-  /** Says that the sender made the ZIP archive from a folder. It changes only the title of the job. */
+  /** Says that the sender made the ZIP archive from a folder, which is its one top-level directory. */
   packed: Type.Optional(Type.Literal('folder')),
+  /** Imports a single top-level directory and Solr's `conf` as znodes, instead of taking them for the root. */
+  keepFolders: Type.Optional(Type.Literal('true')),
   /**
    * Encoding of a file that is neither UTF-8 nor UTF-16; `detect` guesses it. `latin1` includes the characters that
    * Windows-1252 adds. By default, such a file is refused. For a ZIP archive it is the encoding of the names, where
@@ -174,6 +178,8 @@ export const uploadResult = Type.Object(
     bytes: Type.Integer(),
     nodes: Type.Integer(),
     root: znodePath,
+    /** The directory of an archive, or the common parent of a file's paths, that was taken for the root. */
+    guessedRoot: Type.Optional(Type.String()),
     /** False if the export's end marker (its last line) is missing, so that its import is refused. */
     whole: Type.Boolean(),
     format: Type.Optional(importFormat),
@@ -220,6 +226,10 @@ export const importPlanBody = Type.Object(
      * parent's if the file's ACL would give everyone more access than that.
      */
     keepAcls: Type.Optional(Type.Boolean()),
+    /** Also deletes the znodes that the upload is known to lack. They count as `delete`, or else as `kept`. */
+    prune: Type.Optional(Type.Boolean()),
+    /** With `prune`: the upload's `guessedRoot`, unless the paths of a file stay as they are. */
+    confirmRoot: Type.Optional(Type.String({ maxLength: 65_536 })),
     /** The ACL of new znodes that cannot get their parent's. Without it, they fail with ACL_NEEDED. */
     acl: Type.Optional(Type.Array(aclView, { minItems: 1, maxItems: 100 })),
   },
@@ -229,13 +239,15 @@ export type ImportPlanBody = Static<typeof importPlanBody>;
 
 /**
  * Starts an `import` job from a finished plan. Its `counts` are: created, changed, same, kept (the existing node
- * differs but was not overwritten), skipped, failed.
+ * differs but was not overwritten, or was not pruned), skipped, failed and, if there are any, deleted.
  */
 export const importBody = Type.Object(
   {
     plan: Type.String({ pattern: '^[a-z0-9-]{1,40}$' }),
     /** Whether to overwrite existing nodes whose data or ACL differ; otherwise they stay unchanged. */
     overwrite: Type.Boolean(),
+    /** The name of the target; required to delete more than `TYPED_NAME_ABOVE` znodes. */
+    typedName: Type.Optional(Type.String({ maxLength: 65_536 })),
     /** The rows of the plan that the user checked or unchecked. */
     ticks: Type.Optional(planTicks),
     guard: Type.Optional(writeGuard),

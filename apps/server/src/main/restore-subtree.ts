@@ -1,33 +1,29 @@
-import { tmpdir, userInfo } from 'node:os';
+import { tmpdir } from 'node:os';
 import { resolve } from 'node:path';
-import { setTimeout as delay } from 'node:timers/promises';
 import { findPoint, pointLines, type RestoreSource, warningLines } from '@vivarium/backups';
 import { CloseStack } from '@vivarium/base';
 import { ConfigError } from '@vivarium/config';
-import { backupMoment, type JobKind, type JobView, REASON_MIN } from '@vivarium/contract';
+import { backupMoment, type JobKind, type JobView } from '@vivarium/contract';
 import { printable, StartError } from '@vivarium/host';
 import { movedPath } from '@vivarium/jute';
 import { DEFAULT_DATA_DIR, openScratch } from '@vivarium/platform';
 import { stagePoint } from '../backups/restore/stage-point.ts';
 import { leftOutOf, previewLines, resultLines } from '../backups/restore/subtree-report.ts';
 import type { Author } from '../base/author.ts';
-import { FaultError } from '../base/faults.ts';
-import { RIGHTS } from '../base/principal.ts';
+import { apiError, FaultError } from '../base/faults.ts';
 import { oldTreeWarnings } from '../features/applications/old-tree-warnings.ts';
-import { connectedEnsemble, withWatch } from '../source/connection/connected-ensemble.ts';
-import { inheritLock, type OpenedState, twinFolders } from '../storage/state/open-state.ts';
+import { connectedEnsemble } from '../source/connection/connected-ensemble.ts';
 import { auditedChange } from '../writes/guard/audited-change.ts';
 import type { JobBodies } from '../writes/jobs/job-spec.ts';
 import { storedPlanOf } from '../writes/plans/plan-of-job.ts';
 import { planRows } from '../writes/plans/plan-rows.ts';
 import type { Services } from './assemble.ts';
-import { markOf, NO_BACKUPS } from './backup-services.ts';
+import { markOf } from './backup-services.ts';
 import type { DashboardOptions } from './dashboard-options.ts';
 import { openDataFolder } from './data-folder.ts';
-import { openConnected } from './open-connected.ts';
-import { DashboardServer } from './server.ts';
-
-const CONNECT_MS = 15_000;
+import { openUnserved, terminalAuthor, undoAdvice } from './open-unserved.ts';
+import { refusalOf } from './transfer/refusal.ts';
+import { checkUnlockReason } from './transfer/unlock.ts';
 
 export interface SubtreeOptions extends RestoreSource {
   /** The root of the subtree, below the chroot of the connection. */
@@ -39,6 +35,9 @@ export interface SubtreeOptions extends RestoreSource {
   readonly unlockReason?: string | undefined;
   /** Whether to write large values although the size limit of a member is unknown. */
   readonly allowsUnchecked?: boolean | undefined;
+  /** Whether to delete the znodes that the source lacks. */
+  readonly prunes?: boolean | undefined;
+  readonly allowsHarm?: boolean | undefined;
   /** Asked after the preview. Nothing is written unless it resolves to true. */
   readonly confirm: () => Promise<boolean>;
 }
@@ -47,14 +46,12 @@ export interface SubtreeOptions extends RestoreSource {
 export type SubtreeOutcome = 'done' | 'partly' | 'declined';
 
 /**
- * Restores a subtree into a running ensemble with the jobs of a dashboard that has no port. So the write is checked
- * against the preview, is audited, and can be undone on the page.
+ * Restores a subtree into a running ensemble.
  * @throws StartError, ConfigError
  */
 export async function restoreSubtree(options: SubtreeOptions): Promise<SubtreeOutcome> {
   const { connection, signal, unlockReason } = options;
-  if (unlockReason !== undefined && unlockReason.trim().length < REASON_MIN)
-    throw new ConfigError(`--unlock: the reason must have at least ${REASON_MIN} characters`);
+  checkUnlockReason(unlockReason);
   const print = (line: string): void => options.print(printable(line));
   const external = await connectedEnsemble({ ...connection, signal }, (warning) =>
     print(`Warning: ${warning}`),
@@ -65,6 +62,7 @@ export async function restoreSubtree(options: SubtreeOptions): Promise<SubtreeOu
     const dataDir = resolve(connection.dataDir ?? DEFAULT_DATA_DIR);
     const subtree = movedPath(options.path, '/', external.clients.chroot || '/');
     const point = await findPoint({ ...options, subtree });
+    if (options.prunes === true && point.losses.length > 0) throw apiError('PRUNE_PARTIAL');
     await openDataFolder(dataDir, stack, print);
     const { dir, release } = await openScratch(tmpdir());
     stack.defer(release);
@@ -76,43 +74,14 @@ export async function restoreSubtree(options: SubtreeOptions): Promise<SubtreeOu
       '',
     ])
       print(line);
-    const log = (): void => undefined;
-    // The saved connections are never opened here, but their tags hold.
-    const server = stack.use(await DashboardServer.open({ dataDir, log, canAdd: true }));
-    const beforeServing = async ({ state }: OpenedState): Promise<void> => {
-      const { folders } = await twinFolders(dataDir, state.name, external.clients.below(''));
-      await inheritLock(state.dir, folders);
-    };
-    const page = {
-      dataDir,
-      declaredBackups: { ...NO_BACKUPS, to: dir },
-      print,
-      log,
-      warn: log,
-      beforeServing,
-    };
-    const { deps } = await openConnected(server, withWatch(external, { probe: false, tap: false }), page);
-    await untilConnected(deps, signal);
+    const deps = await openUnserved(external, { dataDir, backupsDir: dir, print, signal }, stack);
     const outcome = await previewAndWrite(deps, at, { ...options, print });
-    if (outcome.canUndo)
-      print(
-        `To undo this, run "vivarium up" with the same connection and --data ${dataDir}, then open the Activity page.`,
-      );
+    if (outcome.canUndo) print(undoAdvice(dataDir));
     return outcome.result;
   } catch (error) {
-    throw error instanceof FaultError ? new StartError(`${error.fault.meaning} ${error.fault.next}`) : error;
+    throw error instanceof FaultError ? refusalOf(error.fault) : error;
   } finally {
     await stack.close();
-  }
-}
-
-async function untilConnected({ viewModel, connection }: Services, signal: AbortSignal): Promise<void> {
-  for (let ms = 0; viewModel.view().client.state !== 'connected'; ms += 50) {
-    if (ms >= CONNECT_MS)
-      throw new StartError(
-        `could not open a session with ${connection()}. Run "vivarium doctor" to find out why`,
-      );
-    await delay(50, undefined, { signal });
   }
 }
 
@@ -139,12 +108,14 @@ async function previewAndWrite(services: Services, at: string, options: SubtreeO
   const lock = lockLine(services, reason);
   if (lock !== null) print(lock);
   const author: Author = {
-    who: `terminal:${userInfo().username}`,
-    rights: RIGHTS,
-    from: 'terminal',
-    guard: { reviewed: true, ...(reason === undefined ? {} : { reason }) },
+    ...terminalAuthor(),
+    guard: {
+      reviewed: true,
+      harmful: options.allowsHarm === true,
+      ...(reason === undefined ? {} : { reason }),
+    },
   };
-  const subject = { path, at, below: true };
+  const subject = { path, at, below: true, prune: options.prunes === true };
   const run = async <Kind extends JobKind>(
     kind: Kind,
     body: JobBodies[Kind],
@@ -161,16 +132,9 @@ async function previewAndWrite(services: Services, at: string, options: SubtreeO
   if (preview.fault?.code === 'NONODE') throw new StartError(`${path} does not exist in the source tree`);
   if (preview.fault !== null) throw new FaultError(preview.fault);
   const steps = await storedPlanOf(jobs, preview.id);
-  for (const line of previewLines(
-    preview,
-    await planRows(
-      steps,
-      { id: preview.id },
-      () => true,
-      () => true,
-    ),
-  ))
-    print(line);
+  const isMasked = (): boolean => true;
+  const { rows } = await planRows(steps, { id: preview.id, limit: String(Infinity) }, isMasked, isMasked);
+  for (const line of previewLines(preview, rows, subject.prune)) print(line);
   const applications = await (await past.readersAt(at)).applications.instances();
   for (const { title, text } of oldTreeWarnings(applications, path)) print(`Warning: ${title.en} ${text.en}`);
   const staysLocked = lock !== null && reason === undefined;
@@ -187,7 +151,7 @@ async function previewAndWrite(services: Services, at: string, options: SubtreeO
   if (lock !== null && reason !== undefined) await unlock(services, author, reason);
   const request = { ...subject, plan: preview.id, digest: preview.digest ?? '' };
   const job = await run('restore', request, { ...author, guard: { ...author.guard, uncheckedMembers } });
-  for (const line of resultLines(job, await jobs.allItems(job.id))) print(line);
+  for (const line of resultLines(preview, job, await jobs.allItems(job.id))) print(line);
   const isWhole = job.state === 'done' && job.fault === null && leftOutOf(job) + leftOutOf(preview) === 0;
   return { result: isWhole ? 'done' : 'partly', canUndo: job.undo !== null } as const;
 }

@@ -43,6 +43,8 @@ interface TreeOrigin {
   readonly isExact: boolean;
   /** False if containers and TTL nodes are stored as persistent znodes. */
   readonly knowsKinds: boolean;
+  /** Whether znodes of this subtree could not be read when the tree was stored. */
+  readonly lacksZnodes?: (path: string) => boolean;
 }
 
 /** A snapshot outside the history, such as a backup. */

@@ -2,45 +2,22 @@ import { count, plural } from '@vivarium/base';
 import {
   COUNTER_STEPS_MAX,
   type CountName,
-  isTooLargeToUndo,
   type JobItem,
   type JobView,
   type PlanRow,
 } from '@vivarium/contract';
 import { countOf } from '../../writes/jobs/job-counts.ts';
-import { sizeWarnings, TOO_LARGE_DATA } from '../../writes/znodes/write-limits.ts';
+import { reasonOf, WARNINGS, warningLines } from '../../writes/plans/plan-text.ts';
 
 const ROWS_SHOWN = 50;
 
 /** The counts of a preview and of its job that mean znodes which are not restored. */
 const LEFT_OUT = {
   conflict: 'now a different znode type',
-  kept: 'now a different znode type',
   hidden: 'not readable with these credentials',
   changedSince: 'changed by another client since the preview',
   failed: 'refused',
 } as const;
-
-const WARNINGS: Readonly<Record<PlanRow['warnings'][number], string>> = {
-  unmasked: 'its masked value will become visible',
-  wider: 'its ACL will become more permissive',
-  widerThanParent: "its ACL is more permissive than its parent's",
-  denied: 'not writable with these credentials',
-  belowProtected: 'protected, will be skipped',
-  overHardQuota: 'exceeds a hard quota',
-  overSoftQuota: 'exceeds a soft quota',
-  schemeUnverified: 'the servers may not support its ACL scheme',
-  breaksJson: 'is no longer valid JSON',
-  insideWord: 'part of a longer number or name',
-  noUndo: 'cannot be undone',
-  undoDenied: 'cannot be undone with these credentials',
-  undoOversized: 'undoing it would exceed jute.maxbuffer',
-  undoOverQuota: 'undoing it may exceed a hard quota',
-  undoNeedsParent: 'undo may not restore its parent',
-  ttlUnverified: 'requires extendedTypesEnabled',
-  limitUnknown: "may exceed a member's jute.maxbuffer",
-  javaReadLimit: 'too large for Java clients with the default jute.maxbuffer',
-};
 
 function entriesOf(texts: Partial<Record<CountName, string>>): [CountName, string][] {
   return Object.entries(texts) as [CountName, string][];
@@ -72,42 +49,38 @@ function lostCounterLine(path: string, wanted: string | null | undefined): strin
   return `  ${'skip'.padEnd(8)}${path}  (its sequence counter is not raised to ${count(Number(wanted))})`;
 }
 
-function reasonOf(detail: string | null | undefined): string | undefined {
-  return detail === TOO_LARGE_DATA ? `${detail}: exceeds jute.maxbuffer` : (detail ?? undefined);
-}
-
 function rowLine({ op, path, data, acl, what, detail, warnings }: PlanRow): string {
   if (what === 'countersLost') return lostCounterLine(path, detail);
+  if (what === 'kept') return `  ${'keep'.padEnd(8)}${path}  (${reasonOf(detail)})`;
   const parts =
     op === 'change' ? [data && 'data', acl && 'ACL'] : op === 'none' ? [what, reasonOf(detail)] : [];
   const notes = [...parts, ...warnings.map((each) => WARNINGS[each])].filter((each) => each !== undefined);
   return `  ${(op === 'none' ? 'skip' : op).padEnd(8)}${path}${notes.length === 0 ? '' : `  (${notes.join('; ')})`}`;
 }
 
-/** Returns the preview of a restore as lines: its first steps, then all counts. */
-export function previewLines(
-  preview: JobView,
-  { rows, more }: { rows: readonly PlanRow[]; more: boolean },
-): string[] {
+/** Returns the preview of a restore as lines: its first steps and every delete, then all counts. */
+export function previewLines(preview: JobView, rows: readonly PlanRow[], prunes: boolean): string[] {
   const of = (name: CountName): string => count(countOf(preview, name));
+  const others = rows.filter(({ op }) => op !== 'delete');
+  const later = prunes ? `, ${of('delete')} to delete.` : '. Znodes created later will be kept.';
   return [
-    ...rows.slice(0, ROWS_SHOWN).map(rowLine),
-    ...(more || rows.length > ROWS_SHOWN ? [`  … showing only the first ${ROWS_SHOWN} steps`] : []),
-    `${of('create')} to create, ${of('change')} to change, ${of('same')} unchanged, ${of('skipped')} ephemeral. Znodes created later will be kept.`,
+    ...others.slice(0, ROWS_SHOWN).map(rowLine),
+    ...(others.length > ROWS_SHOWN ? [`  … showing only the first ${ROWS_SHOWN} steps`] : []),
+    ...rows.filter(({ op }) => op === 'delete').map(rowLine),
+    `${of('create')} to create, ${of('change')} to change, ${of('same')} unchanged, ${of('skipped')} ephemeral${later}`,
     ...leftOutLines(preview),
-    ...(isTooLargeToUndo(preview.counts) ? ['Warning: this restore is too large to be undone.'] : []),
-    ...entriesOf(WARNINGS)
-      .filter(([name]) => countOf(preview, name) > 0)
-      .map(([name, text]) => `Warning for ${plural(countOf(preview, name), 'znode')}: ${text}.`),
-    ...sizeWarnings(preview.uncheckedMembers ?? [], 0).map(({ meaning }) => `Warning: ${meaning}`),
+    ...warningLines(preview, 'restore'),
   ];
 }
 
 /** Returns the result of a restore as lines. */
-export function resultLines(job: JobView, items: readonly JobItem[]): string[] {
+export function resultLines(preview: JobView, job: JobView, items: readonly JobItem[]): string[] {
+  const deleted = countOf(job, 'deleted');
   return [
     `Created ${plural(countOf(job, 'created'), 'znode')} and changed ${count(countOf(job, 'changed'))}.`,
-    ...leftOutLines(job),
+    ...(deleted > 0 ? [`Deleted ${plural(deleted, 'znode')}.`] : []),
+    // A job counts conflicts as kept, together with the znodes that pruning keeps.
+    ...leftOutLines({ ...job, counts: [['conflict', countOf(preview, 'conflict')], ...job.counts] }),
     ...items
       .slice(0, ROWS_SHOWN)
       .map(({ path, what, detail }) =>

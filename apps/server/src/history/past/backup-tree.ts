@@ -1,8 +1,9 @@
 import { basename, dirname } from 'node:path';
 import { setImmediate as yieldTurn } from 'node:timers/promises';
-import { type BackupStore, historyOf } from '@vivarium/backups';
+import { type BackupStore, historyOf, unreadWithin } from '@vivarium/backups';
 import { backupMoment } from '@vivarium/contract';
 import { TreeBuilder } from '@vivarium/host';
+import { movedPath } from '@vivarium/jute';
 import { historyFilesAmong, type PastTree, type PastTrees } from '@vivarium/observe';
 import { apiError } from '../../base/faults.ts';
 
@@ -23,8 +24,12 @@ export async function backupTree(
     const { atMs, isExact, source, ensemble } = manifest;
     const files = historyFilesAmong(dirname(snapshot), [basename(snapshot)]);
     const state = await historyOf(files).lastState().finally(release);
-    const origin = { moment, isExact, knowsKinds: source !== 'walk' };
     if (state === null) return null;
+    const lacksZnodes = (path: string): boolean => {
+      const unread = unreadWithin(manifest, movedPath(path, '/', ensemble.chroot || '/'), state.tree);
+      return unread.count > 0 && unread.lacks !== 'acl';
+    };
+    const origin = { moment, isExact, knowsKinds: source !== 'walk', lacksZnodes };
     const tree = ensemble.chroot === '' ? state.tree : await treeBelow(state.tree, ensemble.chroot);
     return { state: { ...state, tree }, timeMs: atMs, origin };
   });

@@ -171,13 +171,13 @@ export const JOB_DOCS = {
   },
   'POST /api/past/restore-plan': {
     description:
-      'Previews restoring a znode, with its descendants if `below` is true. `at` is a zxid in the recorded history, or `backup:ID`.',
+      'Previews restoring a znode, with its descendants if `below` is true. `at` is a zxid in the recorded history, or `backup:ID`. With `prune`, the plan also deletes znodes that were created later.',
     body: { path: '/app', at: MOMENT, below: true },
     response: jobExample('restorePlan', { query: MOMENT }),
   },
   'POST /api/past/restore': {
     description:
-      'Restores znodes, given the `digest` of the finished preview. Znodes that were created later are kept.',
+      'Restores znodes, given the `digest` of the finished preview. Znodes that were created later are deleted only if the preview named in `plan` was made with `prune`.',
     body: { path: '/app', at: MOMENT, below: true, plan: PLAN_ID, digest: DIGEST, guard: GUARD },
     response: jobExample('restore', { query: MOMENT }),
   },
@@ -195,13 +195,13 @@ export const JOB_DOCS = {
   },
   'POST /api/transfer/import-plan': {
     description:
-      "Previews importing an upload. `target` replaces the upload's `root`. Omit it to keep the paths in the file.",
+      "Previews importing an upload. `target` replaces the upload's `root`. Omit it to keep the paths in the file. With `prune`, the plan also deletes znodes that the upload lacks. If the upload has a `guessedRoot`, pruning requires it as `confirmRoot`.",
     body: { upload: UPLOAD_ID, target: '/app' },
     response: jobExample('importPlan'),
   },
   'POST /api/transfer/import': {
     description:
-      'Starts the import that a preview has planned. Existing znodes change only if `overwrite` is true.',
+      "Starts the import that a preview has planned. Existing znodes change only if `overwrite` is true. To delete more than 20 znodes, send the target's name as `typedName`.",
     body: { plan: PLAN_ID, overwrite: false, guard: GUARD },
     response: jobExample('import'),
   },

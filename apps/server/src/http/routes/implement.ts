@@ -9,10 +9,13 @@ import type {
 } from 'fastify';
 import { LONG_TIMEOUT_MS, SHELL_TIMEOUT_MS, TRANSFER_TIMEOUT_MS } from '../../base/timeouts.ts';
 
+/** Types that scripts give a file. The content decides its format. A form on another site can send none of them. */
+const FILE_TYPES = ['application/zip', 'application/gzip', 'application/yaml', 'application/octet-stream'];
+
 const TIMEOUTS_MS = { patient: LONG_TIMEOUT_MS, shell: SHELL_TIMEOUT_MS, transfer: TRANSFER_TIMEOUT_MS };
 
-/** The routes of one resource, as a Fastify plugin. */
-export type Routes = FastifyPluginAsync;
+/** The routes of one resource, as a Fastify plugin. Commands call its `handlers` without HTTP. */
+export type Routes = FastifyPluginAsync & { readonly handlers?: object };
 
 type Result<Key, Declared> = Declared extends { response: object } ? RouteResponse<Key> : FastifyReply;
 type Handlers<Table> = {
@@ -47,12 +50,14 @@ export function implementSomeRoutes<Resource extends keyof typeof ROUTES>(
       if (handler === undefined) continue;
       // Uploads are too large to be kept in memory, so they are streams.
       if (route.takes !== undefined)
-        app.addContentTypeParser(route.takes, (_request, payload, done) => done(null, payload));
+        app.addContentTypeParser([route.takes, ...FILE_TYPES], (_request, payload, done) =>
+          done(null, payload),
+        );
       app.route({ method, url, handler, ...optionsOf(route) });
     }
   };
   // Fastify looks for the name of an unnamed plugin among all loaded modules.
-  return Object.assign(routes, { [Symbol.for('fastify.display-name')]: resource });
+  return Object.assign(routes, { handlers, [Symbol.for('fastify.display-name')]: resource });
 }
 
 function optionsOf(route: Route): Partial<RouteOptions> {

@@ -51,7 +51,7 @@ export const pastRoutes = ({ past, jobs, rules, may }: PastRouteDeps): Routes =>
         const checked = await selectedView(jobs, preview, body.ticks);
         return {
           create: countOf(checked, 'create'),
-          change: countOf(checked, 'change'),
+          change: countOf(checked, 'change') + countOf(checked, 'delete'),
           digest: preview.digest,
         };
       };

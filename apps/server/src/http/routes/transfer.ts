@@ -1,8 +1,12 @@
-import { COMPARISON_QUERY, isFolderFormat } from '@vivarium/contract';
+import { COMPARISON_QUERY, isFolderFormat, TYPED_NAME_ABOVE } from '@vivarium/contract';
+import { nameOf } from '@vivarium/jute';
 import { apiError } from '../../base/faults.ts';
 import { withHashes } from '../../writes/acl/lock-out.ts';
 import { type ChoiceDeps, storeChosen } from '../../writes/compare/chosen-differences.ts';
+import { countOf } from '../../writes/jobs/job-counts.ts';
 import { checkSelection } from '../../writes/jobs/selection.ts';
+import { checkPrunable } from '../../writes/planners/prunable-upload.ts';
+import { selectedView } from '../../writes/plans/selected-plan.ts';
 import { targetPath } from '../../writes/transfer/target-path.ts';
 import { authorOf } from './author-of.ts';
 import { implementRoutes, implementSomeRoutes, type Routes, type SomeHandlers } from './implement.ts';
@@ -33,12 +37,20 @@ export const transferRoutes = (deps: ChoiceDeps): Routes =>
     'POST /api/transfer/upload': ({ raw, query }) =>
       deps.uploads.save(raw, deps.ensembleHandles.current.client, query),
     'POST /api/transfer/import-plan': async (request) => {
-      const { root, source, whole } = await deps.uploads.head(request.body.upload);
+      const head = await deps.uploads.head(request.body.upload);
+      const { root, source, whole } = head;
       if (!whole) throw apiError('EXPORT_TRUNCATED');
       const target = targetPath(request.body.target ?? root);
+      if (request.body.prune === true) checkPrunable(head, target, request.body.confirmRoot);
       const query = deps.uploads.origins.get(request.body.upload) ?? source;
       const { upload, acl, keepAcls = !deps.uploads.withAcls.has(upload) } = request.body;
-      const body = { ...request.body, keepAcls, ...(acl && { acl: withHashes(acl) }) };
+      const deletes = target === root ? deps.uploads.deletions.get(upload) : undefined;
+      const body = {
+        ...request.body,
+        keepAcls,
+        ...(deletes && { deletes }),
+        ...(acl && { acl: withHashes(acl) }),
+      };
       return startJob(deps, request, 'importPlan', body, root, { target, query });
     },
     'POST /api/transfer/compare': (request) => {
@@ -51,7 +63,14 @@ export const transferRoutes = (deps: ChoiceDeps): Routes =>
       const planned = finishedPreview(deps.jobs, request.body.plan, 'importPlan');
       // The plan's `path` is the root inside the file, which says nothing about the tree.
       const target = planned.target ?? planned.path;
-      const verify = (): void => permitPreview(deps.ensembleHandles.current, planned, request.principal);
+      const verify = async (): Promise<void> => {
+        permitPreview(deps.ensembleHandles.current, planned, request.principal);
+        if (countOf(planned, 'delete') <= TYPED_NAME_ABOVE) return;
+        const deletes = countOf(await selectedView(deps.jobs, planned, request.body.ticks), 'delete');
+        const name = nameOf(target) || '/';
+        if (deletes > TYPED_NAME_ABOVE && request.body.typedName !== name)
+          throw apiError('WRONG_NAME', { about: name });
+      };
       const namesAction = isFolderFormat(planned.query) || planned.query?.startsWith(COMPARISON_QUERY);
       const query = namesAction ? planned.query : null;
       return startJob(deps, request, 'import', request.body, target, {

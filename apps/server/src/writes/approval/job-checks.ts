@@ -20,6 +20,8 @@ export interface PlanFindings {
   /** The znodes whose values or ACLs an import or a replace overwrites. */
   readonly saved: readonly string[];
   readonly aclChanged: readonly string[];
+  /** The subtrees that an import or a restore deletes. */
+  readonly pruned: readonly string[];
   /** The members that cannot be asked now whether they accept the large writes; null if there is no such write. */
   readonly uncheckedMembers: string[] | null;
 }
@@ -96,9 +98,10 @@ export class JobChecks implements JobGate {
     // The first start has checked the request, whose selection may have expired since.
     const requested = resumed === undefined ? await requestedChangeOf(spec) : null;
     if (requested !== null) await permitHarm(requested.paths, requested.change, author);
-    const { saved, aclChanged, uncheckedMembers } = await checkPlanned(spec, resumed?.id);
+    const { saved, aclChanged, pruned, uncheckedMembers } = await checkPlanned(spec, resumed?.id);
     await permitHarm(saved, 'save', author);
     await permitHarm(aclChanged, 'acl', author);
+    await permitHarm(pruned, 'delete', author);
     // The write that stopped the job may not be in its plan, such as that of a parent which a server has removed.
     const stoppedBy = resumed?.fault?.code === 'LIMIT_UNKNOWN' ? resumed.fault.about?.split(', ') : undefined;
     requireConfirmed(uncheckedMembers ?? stoppedBy ?? [], author);

@@ -1,4 +1,5 @@
 import { Readable } from 'node:stream';
+import { inParallel } from '@vivarium/base';
 import { OPEN_ACL, walk } from '@vivarium/client';
 import {
   type AclView,
@@ -23,6 +24,8 @@ import type { JobRunner } from '../jobs/job-runner.ts';
 import { readNode, type SubtreeNode } from '../jobs/read-subtree.ts';
 import type { UploadStore } from '../jobs/uploads.ts';
 import { aclText, dataField } from '../transfer/node-line.ts';
+
+const READS_IN_FLIGHT = 128;
 
 export interface ChoiceDeps {
   readonly ensembleHandles: EnsembleHandles;
@@ -56,10 +59,13 @@ export async function storeChosen(
   const [here, other] = [ensembleHandles.current, ensembleHandles.other(compared, author)];
   if (other !== here && !other.may(author, 'export')) throw apiError('NO_RIGHT', { about: 'export' });
   const wanted = new Set(paths);
-  const items = (await jobs.allItems(id)).filter(
-    ({ what, path }) => wanted.has(path) && (what === 'differs' || what === 'onlyOther'),
+  const chosen = (await jobs.allItems(id)).filter(
+    ({ what, path }) => wanted.has(path) && what !== 'uncompared',
   );
-  if (items.length !== wanted.size) throw apiError('BAD_REQUEST');
+  if (chosen.length !== wanted.size) throw apiError('BAD_REQUEST');
+  const items = chosen.filter(({ what }) => what !== 'onlyHere');
+  const deleted = chosen.flatMap(({ what, path }) => (what === 'onlyHere' ? path : []));
+  await checkStillMissing(other, compared, deleted);
   const root = commonAncestor(paths);
   if (!here.may(author, 'edit', root)) throw apiError('NO_RIGHT', { about: 'edit' });
   const choice = { here, other, compared, withAcls, zxids: (digest ?? '').split(' ').map(Number) };
@@ -79,7 +85,7 @@ export async function storeChosen(
         requireReveal(masked.size === 0 || other.may(author, 'reveal'));
         yield text(found);
       }
-    yield text([{ end: true, nodes, missed: [] }]);
+    yield text([{ end: true, nodes, missed: [], isPartial: true }]);
   }
   const saved = await uploads.save(
     Readable.from(lines()),
@@ -89,12 +95,26 @@ export async function storeChosen(
   );
   const source = movedPath(root, compared.path, compared.otherPath);
   if (masked.size > 0) await recordMaskedUse(other, source, author);
+  if (deleted.length > 0) uploads.deletions.set(saved.upload, { paths: deleted, zxid: choice.zxids[0] ?? 0 });
   if (withAcls) uploads.withAcls.add(saved.upload);
   uploads.origins.set(
     saved.upload,
     `${COMPARISON_QUERY}${other === here ? '' : `${compared.ensemble}: `}${source}`,
   );
   return saved;
+}
+
+/** @throws PRUNE_EMPTY if the other side does not exist at all; SUBTREE_CHANGED if it has one of these paths now */
+async function checkStillMissing(
+  other: EnsembleHandle,
+  { path: root, otherPath }: CompareBody,
+  paths: readonly string[],
+): Promise<void> {
+  if (paths.includes(root)) throw apiError('PRUNE_EMPTY');
+  await inParallel(paths, READS_IN_FLIGHT, async (path) => {
+    if ((await other.tree.stat(movedPath(path, root, otherPath))) !== 'NONODE')
+      throw apiError('SUBTREE_CHANGED');
+  });
 }
 
 /** Yields the export lines of one item: of the znode if it differs, of its subtree if it is missing. */

@@ -70,7 +70,8 @@ export async function compareTrees(job: Job<'compare'>, ensembleHandles: Ensembl
           const isHidden = (await isMaskedHere(path)) || (await isMaskedInOther(toOther(path)));
           const { what, detail } = nodeDifference(a, b, isHidden);
           job.add(what);
-          if (what !== 'equal') job.item(what, path, { detail });
+          const bytes = Math.max(a.stat.dataLength, b.stat.dataLength);
+          if (what !== 'equal') job.item(what, path, { detail, bytes });
         }
       }
       job.advance(found.length);

@@ -67,6 +67,11 @@ export function allHandlers(context: JobContext): JobHandlers {
     };
   const write: JobHandler<WritingJob> = async (job) =>
     executePlan(job, jobContextOf(job, context), await planFor(job, context));
+  const merge: JobHandler<'import' | 'restore'> = async (job) =>
+    executePlan(job, jobContextOf(job, context), await planFor(job, context), {
+      // A pruned znode may have been renamed, so it stays unless all new ones exist.
+      spared: async (uncreated) => (uncreated.length > 0 ? 'all' : new Set()),
+    });
   const moving = (job: Job, run: () => Promise<void>, sources?: readonly string[]): Promise<void> =>
     context.moves.during(job, () => context.undo.stamp(job.author).atMs ?? context.wallMs(), run, sources);
   return {
@@ -84,7 +89,7 @@ export function allHandlers(context: JobContext): JobHandlers {
     copy: write,
     delete: async (job) => deleteAll(job, jobContextOf(job, context), await planFor(job, context)),
     edit: write,
-    import: write,
+    import: merge,
     async move(job) {
       const steps = await planFor(job, context);
       await moving(job, () => executePlan(job, context, steps), await selectedSources(steps));
@@ -98,7 +103,7 @@ export function allHandlers(context: JobContext): JobHandlers {
       }
       await executePlan(job, jobContextOf(job, context), steps);
     },
-    restore: write,
+    restore: merge,
     async cleanup(job) {
       const { perSecond = CLEANUP_RATE } = job.spec.body;
       await executePlan(job, context, await planFor(job, context), { perSecond });

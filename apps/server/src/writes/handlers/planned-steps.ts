@@ -1,8 +1,9 @@
 import { checkRequest } from '@vivarium/client';
 import { isReadOnlyJob, type JobKind, tickedBy } from '@vivarium/contract';
+import { topmostPaths } from '@vivarium/jute';
 import type { PlanFindings } from '../approval/job-checks.ts';
 import type { JobContext } from '../jobs/job-context.ts';
-import { type JobSpec, previewOf, ticksOf } from '../jobs/job-spec.ts';
+import { type JobSpec, mayPrune, previewOf, ticksOf } from '../jobs/job-spec.ts';
 import { stepOf } from '../planners/undo-plan.ts';
 import { StoredPlan } from '../plans/plan-file.ts';
 import { stepFor } from '../plans/plan-of-job.ts';
@@ -16,7 +17,7 @@ const MAY_UNMASK: readonly JobKind[] = ['copy', 'move', 'import', 'restore'];
 /** Kinds of jobs of which only the plan says which znodes they overwrite. */
 const OVERWRITING: readonly JobKind[] = ['import', 'replace'];
 
-const NO_FINDINGS: PlanFindings = { saved: [], aclChanged: [], uncheckedMembers: null };
+const NO_FINDINGS: PlanFindings = { saved: [], aclChanged: [], pruned: [], uncheckedMembers: null };
 
 /**
  * Reads the plan or the undo record of a job that is about to start, at most once. Checks it against the masks, and
@@ -40,21 +41,29 @@ export async function checkPlanned(
   const masks = MAY_UNMASK.includes(spec.kind) ? maskCheckOf({ id, spec }, context, plan) : null;
   const overwrites = OVERWRITING.includes(spec.kind) && plan.counted('change');
   const mayBeLarge = plan.summary.hasLargeWrites !== false;
-  if (masks === null && !overwrites && !mayBeLarge) return NO_FINDINGS;
+  const prunes = mayPrune(spec) && plan.counted('delete');
+  if (masks === null && !overwrites && !prunes && !mayBeLarge) return NO_FINDINGS;
   const sizes = new StepSizes(context.chroot);
   const saved: string[] = [];
   const aclChanged: string[] = [];
+  const pruned: string[] = [];
   for await (const steps of selectedSteps(plan, spec)) {
     if (mayBeLarge) sizes.add(steps);
     for (const step of steps) {
       masks?.add(step);
+      if (prunes && step.op === 'delete') pruned.push(step.path);
       if (!overwrites || step.op !== 'change') continue;
       if (step.data !== undefined) saved.push(step.path);
       if (step.acl !== undefined) aclChanged.push(step.path);
     }
   }
   masks?.permit();
-  return { saved, aclChanged, uncheckedMembers: await uncheckedMembersFor(context, sizes) };
+  return {
+    saved,
+    aclChanged,
+    pruned: topmostPaths(pruned),
+    uncheckedMembers: await uncheckedMembersFor(context, sizes),
+  };
 }
 
 async function checkUndo(

@@ -12,7 +12,7 @@ import { permitUndo } from '../undo/permit-undo.ts';
 import { rebaseSteps } from '../undo/rebase.ts';
 import { executePlan, type SparedPaths } from '../writer/execute-plan.ts';
 
-/** Kinds of jobs that delete nothing. */
+/** Kinds of jobs that move nothing. */
 const ADDING: readonly JobKind[] = ['copy', 'import', 'restore'];
 
 /** Carries out an undo, and keeps the steps that were left in its record, so that it can be repeated for them. */

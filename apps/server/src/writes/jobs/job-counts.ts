@@ -25,6 +25,7 @@ const MERGE = {
   all: ['created', 'changed', 'same', 'kept', 'skipped', 'failed'],
   create: 'created',
   change: 'changed',
+  delete: 'deleted',
 } as const;
 export const RESULT_NAMES: { readonly [Kind in WritingJob]: ResultNames<Kind> } = {
   import: MERGE,

@@ -15,6 +15,7 @@ import type {
   JobKind,
   PlanTicks,
   RestoreBody,
+  RestorePlanBody,
   SearchBody,
   SelectionMarks,
   SizesBody,
@@ -36,6 +37,12 @@ export interface ScriptedDelete {
   readonly isUnseen?: boolean;
   /** The steps that the job leaves out. */
   readonly left?: readonly StepRange[];
+}
+
+/** The subtrees that a comparison found only in this ensemble, and its last transaction at that time. */
+export interface ChosenDeletes {
+  readonly paths: readonly string[];
+  readonly zxid: number;
 }
 
 /** The fields that the shell's `setAcl -R` adds to the body. */
@@ -72,11 +79,11 @@ export interface JobBodies {
   readonly editPlan: EditPlanBody;
   readonly edit: EditBody;
   readonly export: ExportBody;
-  readonly importPlan: ImportPlanBody;
+  readonly importPlan: ImportPlanBody & { readonly deletes?: ChosenDeletes | undefined };
   readonly import: ImportBody;
   readonly replacePlan: ReplaceSpec;
   readonly replace: Pick<ImportBody, 'plan' | 'ticks'> & Pick<ReplaceSpec, 'under'>;
-  readonly restorePlan: Pick<RestoreBody, 'path' | 'at' | 'below'>;
+  readonly restorePlan: RestorePlanBody;
   readonly restore: JobBodies['restorePlan'] & Pick<RestoreBody, 'plan' | 'digest' | 'ticks'>;
   readonly search: SearchBody;
   readonly sizes: SizesBody;
@@ -135,6 +142,11 @@ export function isSubset(spec: JobSpec): boolean {
     (kind === 'copy' || kind === 'move') &&
     (body.paths ?? body.selection ?? body.marks?.find(({ isTicked }) => !isTicked)) !== undefined;
   return isSelection || ticksOf(spec) !== undefined;
+}
+
+/** Whether the deletes in a job's plan are those of pruning. */
+export function mayPrune({ kind }: JobSpec): boolean {
+  return kind === 'import' || kind === 'importPlan' || kind === 'restore' || kind === 'restorePlan';
 }
 
 /** Returns the id of the preview that a job's request names. */

@@ -118,6 +118,7 @@ export class Job<Kind extends JobKind = JobKind> {
         this.#fault?.code !== 'SUBTREE_CHANGED' &&
         this.#fault?.code !== 'NO_UNDO' &&
         this.#fault?.code !== 'INSIDE_WORD' &&
+        this.#fault?.code.startsWith('PRUNE_') !== true &&
         this.#fault?.code !== 'MOVE_INCOMPLETE' &&
         isResumable(spec),
       undo: this.#undo,

@@ -14,6 +14,7 @@ import { checkedHead } from '../transfer/stored-upload.ts';
 import { type Conversion, type UploadLine, uploadLineOf } from '../transfer/upload-file.ts';
 import type { UploadHead } from '../transfer/upload-head.ts';
 import { newId } from './job-runner.ts';
+import type { ChosenDeletes } from './job-spec.ts';
 
 const RETAINED_UPLOADS_MAX = 20;
 /** Maximum number of problems reported in the upload response; the import plan lists all of them. */
@@ -27,10 +28,14 @@ export class UploadStore {
   readonly #dir: string;
   readonly #wallMs: () => number;
   readonly #missing: (id: string) => FaultError;
+  /** A command converts in its own process, because it serves nobody else. */
+  convert = convertApart;
   /** The source from which the server made an upload. A preview stores it in its job, so memory is enough. */
   readonly origins = new Map<string, string>();
   /** The uploads that the server made for a user who asked for their ACLs. */
   readonly withAcls = new Set<string>();
+  /** For an upload that the server made from a comparison: the subtrees that the user chose to delete. */
+  readonly deletions = new Map<string, ChosenDeletes>();
   /** For an upload that the server made: the paths whose values are masked at their source. */
   readonly maskedPaths = new Map<string, ReadonlySet<string>>();
 
@@ -78,7 +83,15 @@ export class UploadStore {
       // The servers log a request that they refuse, so they are asked only if the file needs more than the default.
       if ((await this.#hasLargeValues(id)) && (await mayExceedDefault(client)))
         conversion = await this.#convert(id, received, { ...choice, requestBytesMax: REQUEST_BYTES_MAX });
-      const { format: _format, version: _version, origin: _origin, source, notes, ...facts } = conversion;
+      const {
+        format: _format,
+        version: _version,
+        origin: _origin,
+        isPartial: _isPartial,
+        source,
+        notes,
+        ...facts
+      } = conversion;
       const failures = await this.#failures(id);
       if (masked !== undefined) this.maskedPaths.set(id, masked);
       await this.#makeRoom();
@@ -143,7 +156,7 @@ export class UploadStore {
   async #convert(id: string, from: string, choice: UploadChoice = {}): Promise<Conversion> {
     const draft = `${this.#path(id)}.draft`;
     try {
-      const head = await convertApart(from, draft, choice);
+      const head = await this.convert(from, draft, choice);
       await rename(draft, this.#path(id));
       return head;
     } finally {
@@ -177,7 +190,7 @@ export class UploadStore {
     );
     timed.sort((a, b) => b.atMs - a.atMs);
     for (const { name } of timed.slice(RETAINED_UPLOADS_MAX)) {
-      for (const byId of [this.origins, this.withAcls, this.maskedPaths])
+      for (const byId of [this.origins, this.withAcls, this.deletions, this.maskedPaths])
         byId.delete(basename(name, '.jsonl'));
       await rm(join(this.#dir, name), { force: true });
     }

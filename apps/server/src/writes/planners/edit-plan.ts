@@ -9,7 +9,7 @@ import type { PlannerContext } from '../plans/plan-draft.ts';
 import { type ChangeStep, contentOf, mismatchCode } from '../plans/step.ts';
 import { StepChecks, warningsField } from '../plans/step-checks.ts';
 import { toUndoChange } from '../plans/undo-needs.ts';
-import { breaksJson } from './replace-plan.ts';
+import { syntaxWarningOf } from '../plans/value-syntax.ts';
 
 const CHUNK = 32;
 
@@ -65,7 +65,7 @@ async function stepOf(
     bytes: after.length - before.length,
     undo: toUndoChange(path, before.length),
   });
-  if (breaksJson({ text: before.toString(), newText: after.toString() })) warnings.push('breaksJson');
+  warnings.push(...(await syntaxWarningOf(path, before, after)));
   return {
     op: 'change',
     path,

@@ -8,20 +8,21 @@ import { currentReaderOf } from '../plans/current-node.ts';
 import type { PlanDraft, PlannerContext } from '../plans/plan-draft.ts';
 import { StepChecks } from '../plans/step-checks.ts';
 import type { WantedNode } from '../plans/wanted-node.ts';
+import { canHoldName } from './prunable-upload.ts';
+import { ExtraSubtrees, planPrune } from './prune-steps.ts';
 import { TargetPlanner } from './target-planner.ts';
 
 const CHUNK = 128;
 
-/** Plans creating the znodes of an upload that are missing, and overwriting those that differ. */
-export async function planImport({
-  job,
-  context,
-  draft,
-}: PlannerContext<'importPlan' | 'import'>): Promise<void> {
+/** Plans creating the znodes of an upload that are missing, overwriting those that differ, and on request pruning. */
+export async function planImport(planning: PlannerContext<'importPlan' | 'import'>): Promise<void> {
+  const { job, context, draft } = planning;
   // An import plans for itself only if an earlier release made its preview, which stored no steps.
   const preview = job.spec.kind === 'import' ? context.jobs.view(job.spec.body.plan) : null;
-  const body = preview === null ? job.spec.body : context.jobs.body(preview.id, 'importPlan');
+  const { deletes, ...body } = context.jobs.body(preview?.id ?? job.id, 'importPlan');
   if (!matchesSchema(importPlanBody, body)) throw apiError('PLAN_NOT_READY');
+  // Nobody would have seen these deletes.
+  if (preview !== null && (body.prune === true || deletes !== undefined)) throw apiError('PLAN_NOT_READY');
   draft.report.names('create', 'change', 'same', 'conflict', 'skipped', 'failed');
   const { root, source, origin } = await context.uploads.head(body.upload);
   const target = (preview ?? job.spec).target ?? root;
@@ -34,6 +35,8 @@ export async function planImport({
   const wasMasked = (path: string): boolean =>
     compared?.has(path) ?? (isExported && isMaskedAtOrigin(movedPath(path, root, origin?.root ?? root)));
   await syncWithLeader(job, context);
+  const checks = await StepChecks.open(job, context, target);
+  const extras = body.prune === true ? new ExtraSubtrees(target) : null;
   const planner = new TargetPlanner(draft, {
     kind: 'import',
     isForeign: true,
@@ -41,7 +44,8 @@ export async function planImport({
     isMasked: (path) => context.isMasked(job.author, path),
     unmasks: ({ path }) =>
       isWithin(path, target) && wasMasked(movedPath(path, target, root)) && !isMasked(path),
-    checks: await StepChecks.open(job, context, target),
+    checks,
+    onCompared: (node, current) => extras?.see(node, current),
     // Only Vivarium's own export format distinguishes null data from empty data.
     isExact: source === 'vivarium',
     keepsAcls: body.keepAcls !== false,
@@ -56,13 +60,21 @@ export async function planImport({
       ? { ...failure, about: movedPath(failure.about, root, target) }
       : failure;
   const mayReveal = context.ensembleHandles.current.may(job.author, 'reveal');
+  // A directory without a data file has no data. A text file may have no way to give data to its root.
+  const isKnownEmpty = (path: string): boolean =>
+    extras !== null && source !== 'vivarium' && (isFromFolder || path !== target) && !isMasked(path);
   let isAudited = false;
+  let hasContent = false;
   for await (const lines of context.uploads.nodes(body.upload, CHUNK)) {
     const nodes: WantedNode[] = [];
     for (const line of lines) {
       if ('failure' in line) leaveOutLine(draft, placed(line.failure));
-      else
-        nodes.push(Object.assign(line.node, { isFromFolder, path: movedPath(line.node.path, root, target) }));
+      else {
+        const path = movedPath(line.node.path, root, target);
+        hasContent ||= !line.node.isImplied && path !== target;
+        const isImplied = line.node.isImplied && !isKnownEmpty(path);
+        nodes.push(Object.assign(line.node, { isFromFolder, path, isImplied }));
+      }
     }
     // Comparing a masked value with the file's confirms a guess, so it is audited before its result is counted.
     if (mayReveal && !isAudited && nodes.some(({ path }) => isMasked(path))) {
@@ -73,6 +85,13 @@ export async function planImport({
     job.advance(lines.length);
   }
   await planner.finish();
+  if (deletes !== undefined)
+    await planPrune(planning, checks, deletes.paths, { seenUntilZxid: deletes.zxid });
+  if (extras === null) return;
+  if (!hasContent) throw apiError('PRUNE_EMPTY');
+  await planPrune(planning, checks, await extras.roots(planning), {
+    canHold: (name) => canHoldName(source, name),
+  });
 }
 
 function leaveOutLine(draft: PlanDraft, { code, line, about }: ImportFinding): void {

@@ -1,7 +1,7 @@
 import { setRequestBytes } from '@vivarium/client';
 import { type PlanReplacements, REPLACEMENTS_SHOWN } from '@vivarium/contract';
 import { isWithin, Perms } from '@vivarium/jute';
-import { type Bytes, isJson, type ReplacedText, replaceText } from '@vivarium/values';
+import { type Bytes, type ReplacedText, replaceText } from '@vivarium/values';
 import { apiError } from '../../base/faults.ts';
 import { systemPathOf } from '../jobs/ensemble-handles.ts';
 import { syncWithLeader } from '../jobs/read-subtree.ts';
@@ -11,11 +11,14 @@ import type { PlannerContext } from '../plans/plan-draft.ts';
 import { base64, contentOf } from '../plans/step.ts';
 import { StepChecks, warningsField } from '../plans/step-checks.ts';
 import { toUndoChange } from '../plans/undo-needs.ts';
+import { syntaxWarningOf } from '../plans/value-syntax.ts';
 import { readSelection } from './read-selection.ts';
 
 const CHUNK = 32;
 /** Characters that a plan shows on each side of a match. */
 const AROUND = 30;
+/** Like ephemeral znodes, such values are outside the scope of a replace. Repeating it would not change them. */
+const NEVER_REPLACED: readonly string[] = ['BINARY', 'ENCODED', 'TEXT_ABSENT'];
 
 /** Plans replacing a text in the current values of the znodes that a search has found. */
 export async function planReplace(planning: PlannerContext<'replacePlan' | 'replace'>): Promise<void> {
@@ -50,7 +53,8 @@ export async function planReplace(planning: PlannerContext<'replacePlan' | 'repl
       if (node !== null && node !== 'NOAUTH' && hasChanged(path, node.stat))
         throw apiError('SUBTREE_CHANGED');
       const refusal = await planValue({ job, context, draft }, checks, path, node);
-      if (refusal !== null) draft.leaveOut('failed', path, refusal);
+      if (refusal !== null)
+        draft.leaveOut(NEVER_REPLACED.includes(refusal) ? 'skipped' : 'failed', path, refusal);
     }
     await draft.flush();
     job.advance(chunk.length);
@@ -91,7 +95,7 @@ async function planValue(
   const undo = toUndoChange(path, old.length);
   const warnings = await checks.warningsOf({ path, perms: Perms.write, of: node.acl, bytes: growth, undo });
   if (insideWords > 0 && !wanted.wholeWords) warnings.push('insideWord');
-  if (breaksJson(replaced)) warnings.push('breaksJson');
+  warnings.push(...(await syntaxWarningOf(path, old, bytes)));
   draft.add({
     op: 'change',
     path,
@@ -104,10 +108,6 @@ async function planValue(
   draft.report.add('replacements', matches.length);
   draft.report.item('change', path, { detail: 'data' });
   return null;
-}
-
-export function breaksJson({ text, newText }: Pick<ReplacedText, 'text' | 'newText'>): boolean {
-  return /^\s*[[{]/.test(text) && isJson(text) && !isJson(newText);
 }
 
 /** Returns the matches, each with what stands around it on its line, up to the neighbouring match. */

@@ -9,6 +9,7 @@ import { pastNodes } from '../plans/past-nodes.ts';
 import { PlanDraft, type PlannerContext, PlanTally } from '../plans/plan-draft.ts';
 import { StepChecks } from '../plans/step-checks.ts';
 import { unmaskTestOf } from '../plans/unmasking.ts';
+import { ExtraSubtrees, planPrune } from './prune-steps.ts';
 import { type TargetOptions, TargetPlanner } from './target-planner.ts';
 
 /** The subject of a restore: a past znode and, if `below`, its whole subtree. */
@@ -16,6 +17,7 @@ interface Restore extends Pick<TargetOptions, 'read' | 'isMasked' | 'unmasks'> {
   readonly past: PastTree;
   readonly path: string;
   readonly below: boolean;
+  readonly extras?: ExtraSubtrees | undefined;
 }
 
 /** Returns the reader of the current tree: from the replica, which must be up to date, or else from the ensemble. */
@@ -26,14 +28,14 @@ export function presentOf(
   return (path) => (replica === null ? readCurrent(ensemble, path) : readReplica(replica, path));
 }
 
-/** Plans resetting znodes to an earlier state. Ephemeral nodes are skipped, and znodes created since then stay. */
-export async function planRestore({
-  job,
-  context,
-  draft,
-}: PlannerContext<'restorePlan' | 'restore'>): Promise<void> {
-  const { path, at, below } = job.spec.body;
+/** Plans resetting znodes to an earlier state. Ephemeral nodes are skipped. Only pruning deletes later znodes. */
+export async function planRestore(planning: PlannerContext<'restorePlan' | 'restore'>): Promise<void> {
+  const { job, context, draft } = planning;
+  const { path, at, below, prune } = job.spec.body;
+  const extras = below && prune === true ? new ExtraSubtrees(path) : undefined;
+  if (extras && path === '/') throw apiError('PRUNE_ROOT');
   const past = await context.pastAt(at);
+  if (extras && past.origin?.lacksZnodes?.(path)) throw apiError('PRUNE_PARTIAL');
   const replica = await upToDate(job, context, '/');
   const present = presentOf(replica, context);
   await syncWithLeader(job, context);
@@ -44,9 +46,11 @@ export async function planRestore({
     read: replica === null ? currentReaderOf(job, context) : (each) => job.withRetry(() => present(each)),
     isMasked: (each) => context.isMasked(job.author, each),
     unmasks: unmaskTestOf(job, context),
+    extras,
   };
   const checks = await StepChecks.open(job, context, path);
   const result = await addSteps(draft, restore, checks, (nodes) => job.advance(nodes));
+  if (extras) await planPrune(planning, checks, await extras.roots(planning));
   if (job.spec.kind !== 'restore') job.digest(result);
   else if (result !== job.spec.body.digest) throw apiError('SUBTREE_CHANGED');
 }
@@ -75,7 +79,7 @@ export async function countRestore(restore: Omit<Restore, 'unmasks'>): Promise<R
 /** Adds the steps of a restore, and returns a digest of the znodes' current state. */
 async function addSteps(
   draft: PlanDraft,
-  { past, path, below, read, isMasked, unmasks }: Restore,
+  { past, path, below, read, isMasked, unmasks, extras }: Restore,
   checks: StepChecks | null,
   onPlanned?: (nodes: number) => void,
 ): Promise<string> {
@@ -89,6 +93,7 @@ async function addSteps(
     checks,
     isExact: true,
     onCompared(node, current) {
+      extras?.see(node, current);
       if (node.isImplied && current !== null) return;
       // The replica knows the stat of an unreadable znode, but a server may refuse it. Both must give the same digest.
       const stat = current === 'NOAUTH' || current?.data === undefined ? null : current.stat;

@@ -11,6 +11,7 @@ import type { PlanDraft } from '../plans/plan-draft.ts';
 import { base64, contentOf, type ExpectedStat, type LeftOut } from '../plans/step.ts';
 import { type StepChecks, warningsField } from '../plans/step-checks.ts';
 import { toUndoChange, toUndoCreate } from '../plans/undo-needs.ts';
+import { syntaxWarningOf } from '../plans/value-syntax.ts';
 import { hasSameData, hasSameKind, missingParent, type WantedNode } from '../plans/wanted-node.ts';
 import { limitOfPath, TOO_LARGE_DATA } from '../znodes/write-limits.ts';
 import { planCounters } from './counter-steps.ts';
@@ -172,6 +173,7 @@ export class TargetPlanner {
     if (isOpener) warnings.unshift('widerThanParent');
     if (this.#unmasks(node)) warnings.unshift('unmasked');
     if (ttlMs !== null && this.#options.isForeign) warnings.push('ttlUnverified');
+    if (this.#options.kind === 'import') warnings.push(...(await syntaxWarningOf(path, null, data)));
     const isMissingParent = node.isImplied && node.isFromFolder !== true;
     this.#draft.add({
       op: 'create',
@@ -224,6 +226,10 @@ export class TargetPlanner {
     const warnings =
       (await checks?.warningsOf({ path, perms, of: current.acl, acl: after, bytes: growth, undo })) ?? [];
     if (!isDataSame && this.#unmasks(node)) warnings.unshift('unmasked');
+    const old = isMasked(path) && bytes > 0 ? 'masked' : (current.data ?? null);
+    if (!isDataSame && checks !== null) warnings.push(...(await syntaxWarningOf(path, old, data)));
+    const isUncompared = kind === 'import' && old === 'masked' && growth === 0 && isAclSame;
+    if (isUncompared) this.#draft.report.add('uncompared');
     const before = isMasked(path) ? { bytes, at: 0, excerpt: null } : oldValueOf(current.data ?? null, data);
     this.#draft.add({
       op: 'change',
@@ -231,6 +237,7 @@ export class TargetPlanner {
       expects: contentOf(current.stat),
       ...(isDataSame ? {} : { data: { before, after: base64(data) } }),
       ...(after === undefined ? {} : { acl: { before: current.acl, after }, hasChildren, counter }),
+      ...(isUncompared && { isUncompared }),
       ...warningsField(widens ? ['wider', ...warnings] : warnings),
     });
     const aspects = isDataSame ? 'acl' : isAclSame ? 'data' : 'data acl';

@@ -6,7 +6,7 @@ import type { JobContext } from '../jobs/job-context.ts';
 import { countsOf } from '../jobs/job-counts.ts';
 import { readsPast } from '../jobs/job-moment.ts';
 import { type JobRunner, timeOfId } from '../jobs/job-runner.ts';
-import { type JobSpec, previewOf, ticksOf } from '../jobs/job-spec.ts';
+import { type JobSpec, mayPrune, previewOf, ticksOf } from '../jobs/job-spec.ts';
 import { requireConfirmed } from '../znodes/write-limits.ts';
 import { PlanDraft, type Planner, PlanTally } from './plan-draft.ts';
 import { PlanWriter, prunePlans, StoredPlan } from './plan-file.ts';
@@ -34,6 +34,8 @@ export async function makePlan(job: Job, context: JobContext, planner: Planner):
     );
     await planner({ job, context, draft });
     await draft.finish();
+    if (mayPrune(job.spec) && report.counted('delete') > 0 && report.counted('undoable') === 0)
+      throw apiError('PRUNE_NO_UNDO');
     // A refusal that is only predicted stops no script: the record is whole, and the servers may not check at all.
     const lacksRecord = report.counted('noUndo') > 0 || isTooLargeToUndo(report.counts);
     if (lacksRecord && !mayLackUndo(job.spec, jobs)) throw apiError('NO_UNDO');

@@ -28,6 +28,7 @@ export async function planRows(
 ): Promise<PlanRows> {
   const { only } = query;
   const from = Number(query.from ?? 0);
+  const limit = Number(query.limit ?? PLAN_ROWS_PAGE);
   const rows: PlanRow[] = [];
   let [seen, chars] = [0, 0];
   for await (const lines of plan.lines())
@@ -39,7 +40,7 @@ export async function planRows(
       const isWanted =
         only === undefined || (only === 'none' ? step.op === only : step.warnings?.includes(only));
       if (!isWanted || (only !== undefined && seen++ < from)) continue;
-      if (rows.length === PLAN_ROWS_PAGE || chars >= WHOLE_CHARS_MAX) return { from, rows, more: true };
+      if (rows.length === limit || chars >= WHOLE_CHARS_MAX) return { from, rows, more: true };
       const isUnmasking = step.warnings?.includes('unmasked') === true;
       const whole = query.whole && !isUnmasking && !isMasked(step.path) ? valuesOf(step) : undefined;
       if (whole) chars += whole.before.length + whole.after.length;
@@ -91,6 +92,7 @@ function factsOf(
             after: showNew(data.after, data.before?.at ?? 0, isMasked),
           },
         }),
+        ...(step.isUncompared && { isUncompared: true }),
         ...(replacements && !isMasked && { replacements }),
         ...(acl && {
           acl: { before: acl.before && withoutSecrets(acl.before), after: withoutSecrets(acl.after) },
@@ -100,6 +102,7 @@ function factsOf(
     case 'delete':
       return {
         expects: shown(step.expects),
+        ...(step.bytes !== undefined && { bytes: step.bytes }),
         ...(step.kind && { kind: step.kind }),
         ...(step.willRemain && { willRemain: true }),
         ...(step.isForbidden && { isForbidden: true }),

@@ -199,6 +199,7 @@ class Tally {
     else this.#znodes -= 1;
     if (step.op !== 'counter' && step.op !== 'none') this.#subtract(step.op);
     for (const name of step.warnings ?? []) this.#subtract(name);
+    if (step.op === 'change' && step.isUncompared) this.#subtract('uncompared');
     if (step.op === 'change') this.#subtract('replacements', step.replacements?.count ?? 0);
     if (step.op === 'delete' && step.willRemain) this.#subtract('remaining');
     if (step.op === 'delete' && step.isForbidden) this.#subtract('forbidden');

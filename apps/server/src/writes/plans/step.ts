@@ -54,6 +54,7 @@ export interface OldValue {
   readonly excerpt: string | null;
   /** The whole value as base64, if the excerpt is only a part of it. */
   readonly whole?: string;
+  readonly isNull?: true;
 }
 
 /** Sets the data, the ACL or both of an existing znode. */
@@ -62,6 +63,8 @@ export interface ChangeStep extends StepBase, ParentFacts {
   readonly expects: ExpectedStat;
   readonly data?: { readonly before: OldValue | null; readonly after: string | null };
   readonly acl?: { readonly before: readonly AclView[] | null; readonly after: readonly AclView[] };
+  /** Set if the old value is masked for the author, and may equal the new one. */
+  readonly isUncompared?: true;
   /** For a replace: the differences that its preview shows. */
   readonly replacements?: PlanReplacements;
   /** For the undo of a write that may not have been sent: the hash of the data that it had. */
@@ -77,7 +80,7 @@ export interface ChangeStep extends StepBase, ParentFacts {
 export interface DeleteStep extends StepBase {
   readonly op: 'delete';
   readonly expects: ExpectedStat;
-  /** Size of the value when the plan was made, if it is known. It only decides how the job groups its requests. */
+  /** Size of the value when the plan was made, if it is known. The job groups its requests by it. */
   readonly bytes?: number | undefined;
   /** Set unless the znode counts as persistent. `owner` is the alias of an ephemeral node's session. */
   readonly kind?: CreateKind;

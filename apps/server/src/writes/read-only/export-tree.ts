@@ -18,7 +18,7 @@ import type { Job } from '../jobs/job.ts';
 import type { ReadJobContext } from '../jobs/job-context.ts';
 import type { SubtreeNode } from '../jobs/read-subtree.ts';
 import { aclText, dataField } from '../transfer/node-line.ts';
-import { exportedNodes } from './exported-nodes.ts';
+import { exportedNodes, isSelection } from './exported-nodes.ts';
 
 const MISSED_MAX = 10_000;
 
@@ -72,7 +72,9 @@ export async function exportTree(job: Job<'export'>, context: ReadJobContext): P
       job.advance(chunk.length);
     }
     job.expect(job.counted('nodes'));
-    await write([{ end: true, nodes: job.counted('nodes'), missed }]);
+    const tail: ExportTail = { end: true, nodes: job.counted('nodes'), missed };
+    if (isSelection(job.spec.body)) tail.isPartial = true;
+    await write([tail]);
   } finally {
     await file.close();
   }

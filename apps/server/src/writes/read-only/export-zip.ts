@@ -8,8 +8,8 @@ import type { MaskPredicate } from '../../tree/masked-tree.ts';
 import { exportFileOf } from '../jobs/export-file.ts';
 import type { Job } from '../jobs/job.ts';
 import type { ReadJobContext } from '../jobs/job-context.ts';
-import { DATA_FILE, EXPORT_COMMENT } from '../transfer/folder-layout.ts';
-import { exportedNodes } from './exported-nodes.ts';
+import { DATA_FILE, EXPORT_COMMENT, PARTIAL_COMMENT } from '../transfer/folder-layout.ts';
+import { exportedNodes, isSelection } from './exported-nodes.ts';
 import { ZipLayout } from './zip-layout.ts';
 import { ZipWriter } from './zip-writer.ts';
 
@@ -33,9 +33,16 @@ export async function exportZip(job: Job<'export'>, context: ReadJobContext): Pr
   const path = join(context.jobs.folder(job.id), exportFileOf(job.spec));
   const scratch = await open(`${path}.scratch`, 'w+', 0o600);
   try {
-    const entries = await readEntries(job, context, scratch);
+    const layout = new ZipLayout(job, context);
+    const entries = await readEntries(job, context, layout, scratch);
     const origin = { root: job.spec.path, connection: context.connection(), atMs: context.wallMs() };
-    const comment = job.usesMasked ? `${EXPORT_COMMENT}\n${JSON.stringify(origin)}` : EXPORT_COMMENT;
+    const isPartial = layout.lacksValues || isSelection(job.spec.body);
+    const lines = [
+      EXPORT_COMMENT,
+      job.usesMasked ? JSON.stringify(origin) : '',
+      isPartial ? PARTIAL_COMMENT : '',
+    ];
+    const comment = lines.join('\n').trimEnd();
     job.file(await writeArchive(path, compressed(entries, scratch, comment), job.signal));
   } finally {
     await scratch.close();
@@ -48,9 +55,9 @@ export async function exportZip(job: Job<'export'>, context: ReadJobContext): Pr
 async function readEntries(
   job: Job<'export'>,
   context: ReadJobContext,
+  layout: ZipLayout,
   scratch: FileHandle,
 ): Promise<Entry[]> {
-  const layout = new ZipLayout(job, context);
   const entries: Entry[] = [];
   let [dataBytes, nameBytes] = [0, 0];
   const chunks = await exportedNodes(job, context, (path) => layout.list('missed', path, 'PROTECTED'));

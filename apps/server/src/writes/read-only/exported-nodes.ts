@@ -1,3 +1,4 @@
+import type { ExportBody } from '@vivarium/contract';
 import { isWithin, isWithinAny, parentOf } from '@vivarium/jute';
 import { systemPathOf } from '../jobs/ensemble-handles.ts';
 import type { Job } from '../jobs/job.ts';
@@ -23,6 +24,11 @@ export async function exportedNodes(
   const except = root === '/' ? [systemPathOf(context)] : [];
   for (const path of except) if (only(path)) onProtected(path);
   return readSubtree(job, context, root, { data: true, acl: true, except, only });
+}
+
+/** Whether an export has only chosen znodes of its subtree. */
+export function isSelection({ selection, paths, plan, marks = [] }: ExportBody): boolean {
+  return (selection ?? paths ?? plan) !== undefined || marks.some(({ isTicked }) => !isTicked);
 }
 
 /** Returns which paths an export of a selection or of a clean-up's preview includes; undefined for a whole subtree. */

@@ -4,9 +4,8 @@ import { nameOf, parentOf } from '@vivarium/jute';
 import type { Job } from '../jobs/job.ts';
 import type { ReadJobContext } from '../jobs/job-context.ts';
 import type { SubtreeNode } from '../jobs/read-subtree.ts';
-import { DATA_FILE, isHiddenName } from '../transfer/folder-layout.ts';
+import { DATA_FILE, FILE_NAME_BYTES_MAX, isHiddenName } from '../transfer/folder-layout.ts';
 
-const FILE_NAME_BYTES_MAX = 255;
 const NOT_ON_WINDOWS = /[<>:"|?*]|[. ]$|^(?:CON|PRN|AUX|NUL|COM\d|LPT\d)(?:\.|$)/i;
 
 interface FileOrFolder {
@@ -22,6 +21,8 @@ export class ZipLayout {
   readonly #folders = new Map<string, string>();
   /** The paths in the archive, each with its name as Windows and macOS compare it. */
   readonly #caseless = new Set<string>();
+  /** Whether the archive lacks a value that it could hold. */
+  lacksValues = false;
 
   constructor(job: Job<'export'>, context: ReadJobContext) {
     this.#job = job;
@@ -74,6 +75,7 @@ export class ZipLayout {
   #dataOf({ path, data, acl, made, fault }: SubtreeNode): Uint8Array | null {
     const isMasked = this.#context.isMasked(this.#job.author, path);
     if (isMasked || data === undefined) {
+      this.lacksValues = true;
       this.#miss(path, isMasked ? 'MASKED' : (fault ?? 'NOAUTH'));
       return null;
     }

@@ -1,4 +1,4 @@
-import { gzipSync } from 'node:zlib';
+import { crc32, deflateRawSync } from 'node:zlib';
 
 const DEFLATED = 8;
 const UTF8_NAMES = 0x800;
@@ -7,8 +7,6 @@ const VERSION = 20;
 const UNIX = 3 << 8;
 const FILE_MODE = 0o100644;
 const FOLDER_MODE = 0o40755;
-const GZIP_HEADER_BYTES = 10;
-const GZIP_TRAILER_BYTES = 8;
 const USUAL = { windowBits: 15, memLevel: 8, chunkSize: 16_384 };
 /** Clearing zlib's usual 256 KiB takes longer than compressing a small file. */
 const SMALL = { windowBits: 12, memLevel: 5, chunkSize: 2_048 };
@@ -22,21 +20,26 @@ type Field = readonly [value: number, bytes: 2 | 4];
  */
 export class ZipWriter {
   readonly #directory: Buffer[] = [];
+  readonly #isStored: boolean;
   #offset = 0;
+
+  /** With `isStored`, small files are not compressed, which takes longer than sending them. */
+  constructor({ isStored = false } = {}) {
+    this.#isStored = isStored;
+  }
 
   /** Returns the bytes of the next entry. The name of a folder ends in `/`. */
   entry(name: string, modified: Date, data: Uint8Array = new Uint8Array()): Buffer {
-    // A gzip stream has both the deflated data and their checksum.
-    const packed = gzipSync(data, data.length < SMALL.chunkSize ? SMALL : USUAL);
-    const trailer = Uint8Array.from(packed.subarray(-GZIP_TRAILER_BYTES));
-    const body = data.length === 0 ? data : packed.subarray(GZIP_HEADER_BYTES, -GZIP_TRAILER_BYTES);
-    const nameBytes = new TextEncoder().encode(name);
+    const isSmall = data.length < SMALL.chunkSize;
+    const isDeflated = data.length > 0 && !(isSmall && this.#isStored);
+    const body = isDeflated ? deflateRawSync(data, isSmall ? SMALL : USUAL) : data;
+    const nameBytes = Buffer.from(name);
     const shared = fields(
       [VERSION, 2],
       [UTF8_NAMES, 2],
-      [data.length === 0 ? 0 : DEFLATED, 2],
+      [isDeflated ? DEFLATED : 0, 2],
       [dosTime(modified), 4],
-      [new DataView(trailer.buffer).getUint32(0, true), 4],
+      [crc32(data), 4],
       [body.length, 4],
       [data.length, 4],
       [nameBytes.length, 2],

@@ -61,6 +61,8 @@ export class ImportSink implements Findings {
   origin: Findings['origin'];
   profile: Findings['profile'];
   isWhole = true;
+  isPartial = false;
+  guessedRoot: string | undefined;
   /** Nodes by path, in the order of the file. */
   readonly slices = new Map<string, Slice>();
   readonly folders = new Set<string>();
@@ -143,6 +145,11 @@ export class ImportSink implements Findings {
   /** Whether the file has names instead of paths. */
   get isRelative(): boolean {
     return this.root === '/' && LEAVES.has(this.format);
+  }
+
+  /** Whether `top` follows only from which znodes the file happens to have. */
+  get isTopDerived(): boolean {
+    return this.root === null && LEAVES.has(this.format);
   }
 
   /** Appends the buffered nodes to the scratch file. */

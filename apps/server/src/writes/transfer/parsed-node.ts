@@ -47,6 +47,10 @@ export interface Findings {
   profile: UploadResult['profile'];
   /** False if the file shows that it is incomplete. */
   isWhole: boolean;
+  /** True if the file says that it has only some znodes of its subtree. */
+  isPartial: boolean;
+  /** The directory of an archive that was taken for the root. */
+  guessedRoot: string | undefined;
   /** Adds a znode. Returns false if it is left out. */
   node(node: ParsedNode, line: number): boolean;
   /** Adds a znode that the file names without giving its data, such as a parent of other znodes. */

@@ -161,6 +161,7 @@ function countWithParents({ slices, folders }: ImportSink): number {
 async function writeAll(intake: ImportSink, scratch: FileHandle, to: string): Promise<UploadHead> {
   const { format: source, isWhole: whole, unreadable, notes, slices } = intake;
   const root = intake.top();
+  const guessedRoot = intake.isTopDerived && root !== '/' ? root : intake.guessedRoot;
   const head: UploadHead = {
     format: 'vivarium-upload',
     version: 1,
@@ -169,6 +170,8 @@ async function writeAll(intake: ImportSink, scratch: FileHandle, to: string): Pr
     ...(intake.origin && { origin: intake.origin }),
     nodes: intake.isRelative ? countWithParents(intake) : slices.size,
     whole,
+    isPartial: intake.isPartial,
+    ...(guessedRoot !== undefined && { guessedRoot }),
     unreadable,
     notes,
   };

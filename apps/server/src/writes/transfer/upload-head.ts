@@ -30,6 +30,8 @@ const uploadHead = Type.Object({
   origin: Type.Optional(exportOrigin),
   nodes: Type.Integer(),
   whole: Type.Boolean(),
+  isPartial: Type.Optional(Type.Boolean()),
+  guessedRoot: Type.Optional(Type.String()),
   unreadable: Type.Integer(),
   notes: Type.Array(
     Type.Object({

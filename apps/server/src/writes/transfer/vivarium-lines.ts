@@ -50,6 +50,7 @@ export function vivariumFields(fields: Fields, line: number, into: Findings): vo
     into.origin ??= originIn(fields);
   } else if (fields.end === true) {
     into.isWhole = true;
+    into.isPartial ||= fields.isPartial === true;
     const missed = Array.isArray(fields.missed) ? fields.missed : [];
     for (const each of missed) into.found('NOT_EXPORTED', line, Array.isArray(each) ? String(each[0]) : null);
   } else {

@@ -1,9 +1,17 @@
+import { basename } from 'node:path/posix';
 import { pathPartsOf, ZipArchive, type ZipEntry } from '@vivarium/backups';
 import { parseObject } from '@vivarium/base';
 import { ARCHIVE_ENTRIES_MAX, UPLOAD_BYTES_MAX, type UploadResult } from '@vivarium/contract';
 import { hasCode } from '@vivarium/platform';
 import { apiError, type FaultError, tooLarge } from '../../base/faults.ts';
-import { DATA_FILE, EXPORT_COMMENT, isHiddenName, MAC_FOLDER } from './folder-layout.ts';
+import {
+  DATA_FILE,
+  EXPORT_COMMENT,
+  isHiddenName,
+  MAC_FOLDER,
+  PARTIAL_COMMENT,
+  PARTIAL_FILE,
+} from './folder-layout.ts';
 import { isPath } from './import-sink.ts';
 import { type Findings, plainNode, type UploadChoice } from './parsed-node.ts';
 import { originIn } from './upload-head.ts';
@@ -36,12 +44,18 @@ export async function readZipTree(
     const { entries, encoding } = await zip.list(ENCODINGS[choice.encoding ?? 'detect']).catch(damaged);
     const shown = withoutHidden(entries.map(checked), into);
     if (shown.reduce((sum, { entry }) => sum + entry.bytes, 0) > UPLOAD_BYTES_MAX) throw tooLarge('UPLOAD');
-    const top = topFolderOf(shown);
-    const inTop = top === null ? shown : below(shown, top);
-    const [title, origin = ''] = zip.comment.split('\n');
+    const [title, origin = '', extent] = zip.comment.split('\n');
     const isExport = title === EXPORT_COMMENT;
     if (isExport) into.origin = originIn(parseObject(origin));
-    const placed = isExport ? inTop : configsetOf(inTop, into);
+    into.isPartial =
+      (isExport && extent === PARTIAL_COMMENT) || entries.some(({ name }) => basename(name) === PARTIAL_FILE);
+    const mayGuess = !isExport && choice.keepFolders !== 'true';
+    const isWrapped = isExport || choice.packed === 'folder';
+    const top = isWrapped || mayGuess ? topFolderOf(shown) : null;
+    const inTop = top === null ? shown : below(shown, top);
+    const placed = mayGuess ? configsetOf(inTop, into) : inTop;
+    if (placed !== inTop) into.guessedRoot = top === null ? 'conf' : `${top}/conf`;
+    else if (top !== null && !isWrapped) into.guessedRoot = top;
     const root = rootOf(top, isExport && top !== null ? '' : (choice.name ?? ''));
     into.format = choice.packed === 'folder' ? 'folder' : 'zip';
     into.root = root;

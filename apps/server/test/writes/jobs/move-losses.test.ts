@@ -123,10 +123,7 @@ describe('counter above the limit', () => {
     const job = await asker.run('/api/bulk/copy', { ...request, plan: plan.id });
     expect([endOf(job), countOf(job, 'copied')]).toEqual([['done', 'PARTLY_DONE'], 4]);
     const rows = await asker.rows(plan.id);
-    for (const lines of [
-      previewLines(plan, { rows, more: false }),
-      resultLines(job, await asker.items(job.id)),
-    ])
+    for (const lines of [previewLines(plan, rows, false), resultLines(plan, job, await asker.items(job.id))])
       expect(lines).toEqual(
         expect.arrayContaining([
           '  skip    /far-copy/ids  (its sequence counter is not raised to 100,002)',

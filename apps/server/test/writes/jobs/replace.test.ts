@@ -99,15 +99,18 @@ it('says why it leaves a value out, and warns if JSON breaks', async () => {
   const plan = await preview(found, `"${'n'.repeat(999)}`);
   const rows = await asker.rows(plan.id);
   expect(
-    rows.map(({ path, what, detail, warnings }) => [path, what === 'failed' ? detail : (what ?? warnings)]),
+    rows.map(({ path, what, detail, warnings }) => [
+      path,
+      what ? `${what} ${detail?.match(/^[A-Z_]+$/) ?? ''}`.trim() : warnings,
+    ]),
   ).toEqual([
-    ['/left/binary', 'BINARY'],
-    ['/left/deleted', 'NONODE'],
-    ['/left/edited', 'TEXT_ABSENT'],
+    ['/left/binary', 'skipped BINARY'],
+    ['/left/deleted', 'failed NONODE'],
+    ['/left/edited', 'skipped TEXT_ABSENT'],
     ['/left/json', ['breaksJson']],
-    ['/left/large', 'TOO_LARGE'],
+    ['/left/large', 'failed TOO_LARGE'],
     ['/left/owned', 'skipped'],
-    ['/left/packed', 'ENCODED'],
+    ['/left/packed', 'skipped ENCODED'],
     ['/left/template', []],
   ]);
   await carryOut(plan);

@@ -6,6 +6,7 @@ import {
   type Limit,
   limitText,
 } from '@vivarium/contract';
+import { ZH_PRUNE_FAULTS } from './zh-prune-faults.ts';
 
 /** Chinese texts for every API error code. The English texts are part of the error itself. */
 export const zhFaults: Record<FaultCode, FaultText> = {
@@ -18,7 +19,7 @@ export const zhFaults: Record<FaultCode, FaultText> = {
   NOTEMPTY: { meaning: '该节点仍有子节点，无法删除。', next: '打开它，先删除子节点。' },
   NOAUTH: {
     meaning: '此节点的 ACL 未授予 Vivarium 所需的权限。',
-    next: '以有权限的身份认证，或请其所有者授予权限。',
+    next: '请在该节点的 ACL 标签页中以有权限的身份认证，或请其所有者授予权限。',
   },
   NOCHILDRENFOREPHEMERALS: { meaning: '父节点是临时节点，不能有子节点。', next: '请在持久节点下创建。' },
   INVALIDACL: {
@@ -90,7 +91,10 @@ export const zhFaults: Record<FaultCode, FaultText> = {
     next: '请把浏览器地址栏中的地址写入 `server:` 下的 `publicUrl`，然后重新启动 Vivarium。',
   },
   BAD_ORIGIN: { meaning: '请求来自其他网站。', next: '请通过此服务器的地址打开控制台。' },
-  BAD_REQUEST: { meaning: '请求无效。', next: '请重新加载页面；页面版本可能比服务器旧。' },
+  BAD_REQUEST: {
+    meaning: '请求无效。',
+    next: '脚本请对照 /api/openapi.json 检查字段和 Content-Type；在控制台中请重新加载页面。',
+  },
   TOO_MANY: {
     meaning: '同时打开的页面、命令行或发出的请求过多。',
     next: '请关闭控制台的其他标签页后重试。',
@@ -260,6 +264,10 @@ export const zhFaults: Record<FaultCode, FaultText> = {
     meaning: '子树中有临时节点，它们所属的会话仍然存活。',
     next: '请确认将它们一并删除。删除后无法恢复。',
   },
+  MOVE_EPHEMERAL: {
+    meaning: '临时节点 {about} 属于仍存活的会话，无法移动。',
+    next: '请先停止其客户端或删除该节点，也可以改为复制子树。',
+  },
   MOVE_LOSES: {
     meaning: '此次移动会丢失顺序计数器或配额。',
     next: '请在计划中查看具体内容，再确认接受。脚本需传入 guard.acceptLoss。',
@@ -276,6 +284,7 @@ export const zhFaults: Record<FaultCode, FaultText> = {
     meaning: '搜索结果太多，无法全部列出，替换会漏掉一部分值。',
     next: '请搜索更小的子树，或只选中已列出且没有子节点的结果，分批替换。',
   },
+  ...ZH_PRUNE_FAULTS,
   INSIDE_WORD: {
     meaning: '这段文本也出现在更长的数字或名称中。',
     next: '请传入 wholeWords：true 表示跳过这些位置，false 表示一并替换。',

@@ -183,6 +183,7 @@ export const en = {
     `${plural(done, 'znode is', 'znodes are')} done. The job will continue with the rest.`,
   keep: 'Not now',
   undo: ({ n }) => `Undo ${plural(n, 'write', 'writes')}`,
+  redo: ({ n }) => `Redo ${plural(n, 'write', 'writes')}`,
   'undo.rest': 'Undo the rest',
   download: ({ size }) => `Download (${size})`,
   result: 'Result',
@@ -262,6 +263,9 @@ export const en = {
     `Undoing ${plural(n, 'write', 'writes')} may exceed a hard quota. On servers with enforceQuota, raise the quota before you undo.`,
   'warn.undoNeedsParent': ({ n }) =>
     `${plural(n, 'znode', 'znodes')} may not be restorable: undo cannot recreate the parent once it has been deleted or removed as an empty container.`,
+  'warn.breaksSyntax': ({ n }) =>
+    `${plural(n, 'value', 'values')} will no longer be valid YAML, XML or properties.`,
+  'warn.badSyntax': ({ n }) => `${plural(n, 'new value has', 'new values have')} a syntax error.`,
   'warn.breaksJson': ({ n }) => `${plural(n, 'value', 'values')} will no longer be valid JSON.`,
   'warn.insideWord': ({ n }) =>
     `In ${plural(n, 'value', 'values')}, the text is part of a longer number or name. Select “Whole words only” to skip those matches.`,
@@ -287,6 +291,8 @@ export const en = {
   'flag.unmasked': 'would become visible',
   'flag.wider': 'wider ACL',
   'flag.widerThanParent': 'wider ACL than its parent',
+  'flag.breaksSyntax': 'introduces a syntax error',
+  'flag.badSyntax': 'syntax error',
   'flag.breaksJson': 'no longer valid JSON',
   'flag.insideWord': 'part of a longer number or name',
   'flag.denied': 'no permission',
@@ -324,11 +330,21 @@ export const en = {
   'row.acl.new': 'new ACL',
   'row.acl.first': 'ACL',
   'value.masked': 'masked',
+  'value.null': 'no data (null)',
   'value.empty': 'empty',
   'value.binary': ({ size }) => `not text, ${size}`,
   'value.cut': ({ size }) => `(${size} total)`,
+  'prune.partial': 'They cannot be identified, because the backup is incomplete.',
+  'prune.noUndo': 'Deleting them in this restore could not be undone.',
+  'prune.later': ({ n }) =>
+    `${plural(n, 'znode', 'znodes')} created since then will be kept unless selected.`,
+  'prune.restore': ({ n, deletes }) =>
+    n === 0
+      ? `Delete ${plural(deletes, 'znode', 'znodes')}`
+      : `Restore ${formatInteger(n)} and delete ${formatInteger(deletes)}`,
+  'prune.type': ({ name, n }) => `Type ${name} to delete ${formatInteger(n)} znodes below it`,
   'why.coded': ({ reason, code }) => `${reason} (${code})`,
-  'why.NOAUTH': 'Vivarium does not have permission',
+  'why.NOAUTH': 'Vivarium does not have permission; use “Authenticate as…” on the ACL tab',
   'why.CHILDREN_UNREADABLE': 'its children cannot be listed, so they are excluded',
   'why.ACL_NEEDED':
     'its parent’s ACL is unreadable or would lock Vivarium out, so it needs an ACL of its own',
@@ -359,6 +375,11 @@ export const en = {
   'why.TEXT_ABSENT': 'the stored value does not contain this exact text',
   'why.NOT_SEARCHED': 'Vivarium does not have permission to search some znodes in this subtree',
   'why.insideWord': 'the text occurs only inside a longer number or name',
+  'why.pruneEphemeral': 'not deleted because it is ephemeral',
+  'why.pruneMasked': 'not deleted because it is masked',
+  'why.pruneUnreadable': 'not deleted because its value or ACL cannot be read',
+  'why.pruneName': 'not deleted because the source cannot contain this name',
+  'why.pruneParent': 'not deleted because a descendant is kept',
   'why.changedSince': 'changed since it was selected',
   'why.gone': 'deleted since it was selected',
   'why.change': 'differs but is not overwritten',

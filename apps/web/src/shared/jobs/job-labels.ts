@@ -93,6 +93,11 @@ export function countOf(job: Pick<JobView, 'counts'> | undefined, name: CountNam
   return job?.counts.find(([known]) => known === name)?.[1] ?? 0;
 }
 
+/** Returns how many znodes an import or a restore has written. */
+export function writesOf(job: JobView): number {
+  return countOf(job, 'created') + countOf(job, 'changed') + countOf(job, 'deleted');
+}
+
 /** Returns the translation key for a job's state. A finished job that left something undone is "partly done". */
 export function stateKey(
   job: JobView,

@@ -13,6 +13,8 @@ const WIDENS: Readonly<Record<PlanWarning, boolean>> = {
   undoOverQuota: false,
   undoNeedsParent: false,
   breaksJson: false,
+  breaksSyntax: false,
+  badSyntax: false,
   insideWord: false,
   denied: false,
   belowProtected: false,

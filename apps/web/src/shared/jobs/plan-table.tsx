@@ -100,7 +100,9 @@ function useRowSelection(
   const open = rows.filter((row) => !isLocked(row));
   const tick = (some: readonly PlanRow[], isOn: boolean): void =>
     set(some.reduce((sofar, row) => (isLocked(row) ? sofar : withTick(sofar, row, isOn)), ticks));
-  const isAll = ticks.subtrees === undefined || (countOf(counted, 'unticked') === 0 && open.every(isChecked));
+  const isAll =
+    (ticks.subtrees ?? ticks.deletes) === undefined ||
+    (countOf(counted, 'unticked') === 0 && open.every(isChecked));
   return {
     all: isAll ? 'all' : open.some(isChecked) || hasWrites(counted) ? 'some' : 'none',
     isByBoxOnly: true,

@@ -1,5 +1,5 @@
 import type { UseMutationOptions } from '@tanstack/react-query';
-import type { Fault, JobResult, JobView, WriteGuard } from '@vivarium/contract';
+import type { Fault, JobResult, JobView, PlanTicks, WriteGuard } from '@vivarium/contract';
 import { useState } from 'react';
 import { type GuardDraft, useGuardDraftFor } from '../guard/guard-fields.tsx';
 import { useOfferUndo } from '../guard/offer-undo.ts';
@@ -24,6 +24,8 @@ export interface PlanJob {
 interface PlanJobOptions {
   /** The roots of the subtrees that the job writes to. */
   readonly paths: readonly string[];
+  /** The ticks until the user changes one. Default: all rows. */
+  readonly ticks?: PlanTicks | null;
   /** Returns the message that offers the undo. */
   readonly doneText: (job: JobView) => string;
   /** Called if the job has made all of its writes. Otherwise the dialog stays, and shows what is left. */
@@ -34,10 +36,10 @@ interface PlanJobOptions {
 export function usePlanJob<Body extends { plan?: string; guard?: WriteGuard }>(
   planned: Preview,
   mutation: UseMutationOptions<JobResult, Error, Body>,
-  { paths, doneText, onDone }: PlanJobOptions,
+  { paths, ticks, doneText, onDone }: PlanJobOptions,
 ): PlanJob & { readonly start: (fields: Omit<Body, 'plan'>) => void } {
   const offerUndo = useOfferUndo();
-  const preview = usePlanSelection(planned);
+  const preview = usePlanSelection(planned, ticks);
   // Only the server knows where all ticked rows write, so it checks the rights for them.
   const guard = useGuardDraftFor('edit', preview.chosen?.ticks ? [] : paths, paths);
   const { submit, job, fault, isPending, reset } = useJobSubmit(mutation);

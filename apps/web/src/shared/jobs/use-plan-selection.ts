@@ -23,16 +23,16 @@ export interface SelectedPreview extends Preview {
 }
 
 /** Holds the ticks of a preview. They outlast a change of the form, so that no row returns unnoticed. */
-export function usePlanSelection(preview: Preview): SelectedPreview {
+export function usePlanSelection(preview: Preview, initial: PlanTicks | null = null): SelectedPreview {
   const { plan: whole } = preview;
   const [held, setHeld] = useState<{ readonly target: string | null; readonly ticks: PlanTicks } | null>(
     null,
   );
   const ticks =
-    held === null || whole === undefined ? null : retargeted(held.ticks, held.target, whole.target);
+    held === null || whole === undefined ? initial : retargeted(held.ticks, held.target, whole.target);
   const { data, error, isPlaceholderData } = useQuery({
     ...selectedPlanQuery(whole?.id ?? '', ticks ?? {}),
-    enabled: ticks !== null,
+    enabled: ticks !== null && whole !== undefined,
     placeholderData: keepPreviousData,
   });
   if (whole === undefined) return { ...preview, ticking: undefined, chosen: null, countFault: null };

@@ -15,7 +15,10 @@ export const en = {
   'export.zip': 'ZIP archive, one file per znode',
   'export.start': 'Export',
   'import.title': ({ path }) => `Import into ${path}`,
-  'import.stay': 'Znodes with no matching file in the upload will not be deleted.',
+  'import.prune': 'Delete znodes that are not in the source',
+  'import.confirmRoot': ({ root, target }) => `Confirm that “${root}” in the source corresponds to ${target}`,
+  'import.startDeletes': ({ n, deletes }) =>
+    `Import (${plural(n, 'write', 'writes')}, ${plural(deletes, 'deletion', 'deletions')})`,
   'import.note':
     'A directory or ZIP archive is imported as a subtree with one znode per file. A single file or pasted text can be an export from Vivarium, zkui, ZooNavigator, zk-shell, or zoocreeper; a JSON or YAML tree; a properties file; two spreadsheet columns; or /path=value lines. Nothing will be written until you confirm the planned changes.',
   'import.text': 'Or paste text',

@@ -13,7 +13,9 @@ export const zh: Record<keyof typeof en, Message> = {
   'export.zip': 'ZIP 压缩包，每个节点一个文件',
   'export.start': '导出',
   'import.title': ({ path }) => `导入到 ${path}`,
-  'import.stay': '上传内容中没有对应文件的节点不会被删除。',
+  'import.prune': '删除来源中没有的多余节点',
+  'import.confirmRoot': ({ root, target }) => `确认来源中的“${root}”对应 ${target}`,
+  'import.startDeletes': ({ n, deletes }) => `导入（写入 ${n} 次，删除 ${deletes} 个）`,
   'import.note':
     '目录或 ZIP 压缩包会导入为一棵子树，每个文件一个节点。单个文件或粘贴的文本可以是 Vivarium、zkui、ZooNavigator、zk-shell 和 zoocreeper 的导出文件，JSON 或 YAML 格式的树，properties 文件，两列的表格，或每行一个 /path=value 的文件。确认将要进行的更改后才会写入。',
   'import.text': '或粘贴文本',

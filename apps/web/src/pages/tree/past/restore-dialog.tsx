@@ -1,12 +1,12 @@
 import { useQuery } from '@tanstack/react-query';
-import { TYPED_NAME_ABOVE } from '@vivarium/contract';
+import { type Fault, TYPED_NAME_ABOVE } from '@vivarium/contract';
 import { isText } from '@vivarium/values';
 import { useState } from 'react';
 import { pastNodeQuery, planRestore, restoreMutation } from '../../../shared/api/past.ts';
 import { bytesOfBase64 } from '../../../shared/http/bytes.ts';
 import { formatTime } from '../../../shared/i18n/format.ts';
 import { useJobTexts } from '../../../shared/jobs/en.ts';
-import { countOf } from '../../../shared/jobs/job-labels.ts';
+import { countOf, writesOf } from '../../../shared/jobs/job-labels.ts';
 import { hasWrites, isAllSame } from '../../../shared/jobs/plan-counts.ts';
 import { PlanDialog } from '../../../shared/jobs/plan-dialog.tsx';
 import { titlePath } from '../../../shared/jobs/scope.ts';
@@ -22,6 +22,8 @@ import { usePastTreeTexts } from './en.ts';
 import type { RestoreSelection } from './restore-actions.tsx';
 import { RestoreWarnings } from './restore-warnings.tsx';
 
+const WITHOUT_DELETES = { deletes: false } as const;
+
 export interface RestoreDialogProps extends RestoreSelection {
   readonly moment: PastMoment;
   readonly onClose: () => void;
@@ -34,20 +36,30 @@ export function RestoreDialog({ path, isWhole, moment, onClose, onDone }: Restor
   const tJob = useJobTexts();
   const [typedName, setTyped] = useState('');
   const request = { path, at: moment.at, below: isWhole };
-  const preview = usePreview(planRestore, request);
+  // If the server cannot plan the deletes, the restore goes ahead without them.
+  const [unpruned, setUnpruned] = useState<Fault | null>(null);
+  const prune = isWhole && path !== '/' && unpruned === null;
+  const preview = usePreview(planRestore, { ...request, prune });
+  if (prune && preview.job?.fault?.code.startsWith('PRUNE_')) setUnpruned(preview.job.fault);
+  const later = countOf(preview.plan, 'delete');
   const restoring = usePlanJob(preview, restoreMutation, {
     paths: [path],
-    doneText: (job) =>
-      t('dialog.done', { n: countOf(job, 'created') + countOf(job, 'changed'), path: escapeInvisible(path) }),
+    ticks: later > 0 ? WITHOUT_DELETES : null,
+    doneText: (job) => t('dialog.done', { n: writesOf(job), path: escapeInvisible(path) }),
     onDone,
   });
   const { plan } = restoring.preview;
-  const [n, counters] = [countOf(plan, 'create') + countOf(plan, 'change'), countOf(plan, 'countersDue')];
+  const deletes = countOf(plan, 'delete');
+  const [n, counters] = [
+    countOf(plan, 'create') + countOf(plan, 'change') + deletes,
+    countOf(plan, 'countersDue'),
+  ];
   const name = nameOf(path);
   const needsName = n > TYPED_NAME_ABOVE;
   const isDue = hasWrites(preview.plan);
-  const action =
-    n === 0 && counters > 0 ? tJob('counters.start', { n: counters }) : t('dialog.submit', { n });
+  const writes =
+    deletes === 0 ? t('dialog.submit', { n }) : tJob('prune.restore', { n: n - deletes, deletes });
+  const action = n === 0 && counters > 0 ? tJob('counters.start', { n: counters }) : writes;
   return (
     <PlanDialog
       title={t(moment.backup === undefined ? 'dialog.title' : 'dialog.backup', {
@@ -71,11 +83,16 @@ export function RestoreDialog({ path, isWhole, moment, onClose, onDone }: Restor
       onStart={() => restoring.start({ ...request, digest: plan?.digest ?? '', typedName })}
       onClose={onClose}
     >
-      {isDue ? (
-        <p className="soft">
-          {t('dialog.stay')} {countOf(plan, 'create') > 0 ? t('dialog.anew') : null}
+      {later > deletes ? <p>{tJob('prune.later', { n: later - deletes })}</p> : null}
+      {plan && isWhole && !prune ? (
+        <p>
+          {t('dialog.stay')}{' '}
+          {unpruned === null
+            ? null
+            : tJob(unpruned.code === 'PRUNE_PARTIAL' ? 'prune.partial' : 'prune.noUndo')}
         </p>
       ) : null}
+      {countOf(plan, 'create') > 0 ? <p className="soft">{t('dialog.anew')}</p> : null}
       {needsName ? (
         <Field
           label={t('dialog.type', { name: escapeInvisible(name), n })}

@@ -27,6 +27,9 @@ import type { ChangeNotes } from './use-save-check.ts';
 import type { SaveFailure } from './use-send-changes.ts';
 import { useShowInEditor } from './use-show-in-editor.ts';
 
+/** The review checks the syntax itself, in the format that the user chose. */
+const SYNTAX_WARNINGS: readonly string[] = ['breaksJson', 'breaksSyntax', 'badSyntax'];
+
 interface ReviewRowProps {
   readonly change: PreparedChange;
   readonly notes: ChangeNotes | undefined;
@@ -68,7 +71,8 @@ export function ReviewRow({
     (onInclude !== null && fitsCell(draft) && change.shown === draft.text && !savesNull(draft));
   const line = <LineChange before={(rebased ?? draft).baseText} after={draft.text} />;
   // The page's own syntax check also names the line, and a rejection supersedes its forecast.
-  const warnings = notes?.warnings.filter((each) => each !== 'breaksJson' && code === undefined) ?? [];
+  const warnings =
+    notes?.warnings.filter((each) => !SYNTAX_WARNINGS.includes(each) && code === undefined) ?? [];
   return (
     <li data-change={path} data-path={path} data-included={isIncluded}>
       <div className={css.heading}>

@@ -9,12 +9,13 @@ import { useRef, useState } from 'react';
 import { importMutation, planImport, type UploadFormat } from '../../../shared/api/transfer.ts';
 import { useDiscardQuestion } from '../../../shared/guard/use-discard-question.tsx';
 import { useJobTexts } from '../../../shared/jobs/en.ts';
-import { countOf } from '../../../shared/jobs/job-labels.ts';
+import { countOf, writesOf } from '../../../shared/jobs/job-labels.ts';
 import { isAllSame } from '../../../shared/jobs/plan-counts.ts';
 import { PlanDialog } from '../../../shared/jobs/plan-dialog.tsx';
 import { titlePath } from '../../../shared/jobs/scope.ts';
 import { usePlanJob } from '../../../shared/jobs/use-plan-job.ts';
 import { TYPING_MS, usePreview } from '../../../shared/jobs/use-preview.ts';
+import { useTypedName } from '../../../shared/jobs/use-typed-name.tsx';
 import { escapeInvisible } from '../../../shared/path.ts';
 import { useTransferTexts } from '../../../shared/transfer/en.ts';
 import { fileFaultText, findingText, formatName } from '../../../shared/transfer/finding-text.ts';
@@ -29,6 +30,7 @@ import { ReadAs } from './read-as.tsx';
 import { SourcePicker } from './source-picker.tsx';
 import { obviousTarget, TargetChoice } from './target-choice.tsx';
 import css from './transfer.module.css';
+import { usePruneOption } from './use-prune-option.tsx';
 import { useUpload } from './use-upload.ts';
 
 const NOTES: readonly string[] = IMPORT_NOTES;
@@ -75,11 +77,15 @@ export function ImportDialog({ path, onClose, onDone }: ImportDialogProps) {
   const [acl, setAcl] = useState<AclView[]>([]);
   const hasAcls = ACL_FORMATS.some((format) => format === sent?.format);
   const acls = { keepAcls: !hasAcls || !usesFileAcls, ...(acl.length > 0 && { acl }) };
-  const request = sent === undefined || target === null ? null : { upload: sent.upload, target, ...acls };
+  const pruning = usePruneOption(sent, target);
+  const request =
+    sent === undefined || target === null
+      ? null
+      : { upload: sent.upload, target, ...acls, ...pruning.fields };
   const preview = usePreview(planImport, request, TYPING_MS);
   const importing = usePlanJob(preview, importMutation, {
     paths: [target ?? path],
-    doneText: (job) => t('import.done', { n: countOf(job, 'created') + countOf(job, 'changed') }),
+    doneText: (job) => t('import.done', { n: writesOf(job) }),
     onDone: () => onDone(target ?? path),
   });
   const { job, isSending } = importing;
@@ -93,10 +99,12 @@ export function ImportDialog({ path, onClose, onDone }: ImportDialogProps) {
   // A znode that counts as the same may still have another ACL in the file.
   const hasExisting = countOf(preview.plan, 'change') + countOf(plan, 'same') > 0;
   const needsAcl = acl.length > 0 || countOf(preview.plan, 'aclNeeded') > 0;
-  const start = (): void => importing.start({ overwrite });
+  const deletes = countOf(plan, 'delete');
+  const { typedName, isConfirmed, field: nameField } = useTypedName(plan);
+  const start = (): void => importing.start({ overwrite, typedName });
   // The plan may appear just before Enter is pressed, so Enter never overwrites.
   const enter = (): void => {
-    if (writes > 0 && changes === 0) start();
+    if (writes > 0 && changes + deletes === 0) start();
     else if (target === null) setTyped(withSlash(path));
     else preview.flush();
   };
@@ -132,14 +140,14 @@ export function ImportDialog({ path, onClose, onDone }: ImportDialogProps) {
       {refusal === null ? null : <FaultNote fault={refusal} cause={fileFaultText(refusal, t)} />}
       {sent && <UploadNotes upload={sent} target={target ?? path} isText={isText} />}
       {sent && target === null ? <TargetChoice upload={sent} clicked={path} onChoose={setTyped} /> : null}
-      {hasExisting || hasAcls ? (
+      {hasExisting || hasAcls || pruning.option !== null ? (
         <div className={`row ${css.options}`}>
           {hasExisting && (
             <Checkbox className="check" checked={overwrite} onCheck={setOverwrite}>
               {t(isText ? 'import.overwriteText' : 'import.overwrite')}
             </Checkbox>
           )}
-          {isFiles && <span className="soft">{t('import.stay')}</span>}
+          {pruning.option}
           {hasAcls && (
             <Checkbox className={`check ${css.check}`} checked={usesFileAcls} onCheck={setUsesFileAcls}>
               {t('import.acls')}
@@ -156,7 +164,9 @@ export function ImportDialog({ path, onClose, onDone }: ImportDialogProps) {
     </>
   );
   const action =
-    writes === 0 && counters > 0 ? tJob('counters.start', { n: counters }) : t('import.start', { n: writes });
+    writes === 0 && counters > 0
+      ? tJob('counters.start', { n: counters })
+      : t(deletes === 0 ? 'import.start' : 'import.startDeletes', { n: writes, deletes });
   const dialog = (
     <PlanDialog
       title={t('import.title', { path: titlePath(target ?? path) })}
@@ -168,7 +178,9 @@ export function ImportDialog({ path, onClose, onDone }: ImportDialogProps) {
       nothing={plan && isAllSame(plan) ? t('import.nothing') : undefined}
       action={plan === undefined ? null : action}
       // For text, this button replaces Preview, so a double click would reach it.
-      isImmediate={!isText && changes === 0 && counters === 0}
+      isImmediate={!isText && changes + deletes + counters === 0}
+      danger={countOf(preview.plan, 'delete') > 0}
+      isConfirmed={isConfirmed}
       actions={
         source === null && text?.trim() ? (
           <Button
@@ -187,7 +199,9 @@ export function ImportDialog({ path, onClose, onDone }: ImportDialogProps) {
       onClose={onClose}
       // Esc waits for the response, because a failure needs the input again.
       onDismiss={isSending ? () => undefined : ask}
-    />
+    >
+      {nameField}
+    </PlanDialog>
   );
   return (
     <>

@@ -1,0 +1,57 @@
+import { createReadStream } from 'node:fs';
+import { resolve } from 'node:path';
+import { Readable } from 'node:stream';
+import { setTimeout as delay } from 'node:timers/promises';
+import { isSecret } from '@vivarium/applications';
+import type { CloseStack } from '@vivarium/base';
+import { ConfigError } from '@vivarium/config';
+import { DEFAULT_DATA_DIR } from '@vivarium/platform';
+import { rulesOf } from '../../auth/access/rules.ts';
+import { guardRoutes } from '../../http/routes/guard.ts';
+import { jobRoutes } from '../../http/routes/jobs.ts';
+import { transferRoutes } from '../../http/routes/transfer.ts';
+import { connectedEnsemble, withWatch } from '../../source/connection/connected-ensemble.ts';
+import { describeFlags } from '../../source/connection/connection-description.ts';
+import { wholeExport } from '../../writes/jobs/export-file.ts';
+import { convertUpload } from '../../writes/transfer/upload-file.ts';
+import type { DashboardOptions } from '../dashboard-options.ts';
+import { openDataFolder } from '../data-folder.ts';
+import { openUnserved, terminalAuthor, undoAdvice } from '../open-unserved.ts';
+import type { CommandApi, CommandOptions } from './command-api.ts';
+
+/** Connects to an ensemble, and calls the handlers of the dashboard's routes in this process. */
+export async function openDirectApi(
+  connection: DashboardOptions,
+  { notify: print, signal }: CommandOptions,
+  stack: CloseStack,
+): Promise<CommandApi> {
+  const external = await connectedEnsemble({ ...connection, signal }, (text) => print(`Warning: ${text}`));
+  const declared = await describeFlags(connection);
+  if (external === null || declared === null)
+    throw new ConfigError('specify the ensemble with --connect or --connect-config');
+  const dataDir = resolve(connection.dataDir ?? DEFAULT_DATA_DIR);
+  await openDataFolder(dataDir, stack, print);
+  const quiet = withWatch(external, { backgroundReads: false });
+  const deps = await openUnserved(quiet, { dataDir, print, signal }, stack);
+  const { jobs, uploads } = deps;
+  uploads.convert = convertUpload;
+  const handlers = Object.assign(
+    {},
+    ...[guardRoutes, jobRoutes, transferRoutes].map((routes) => routes(deps).handlers),
+  );
+  const { from: ip, ...principal } = terminalAuthor();
+  const call = async (key: string, parts: object) => handlers[key]({ principal, ip, ...parts });
+  // One person sees all values in their own dashboard, but what a command prints may end up in a log.
+  const { tunnel: _tunnel, ...described } = declared;
+  const masks = { ...described, name: deps.name, chroot: external.clients.chroot, maskSecrets: true };
+  return {
+    get: (key, query) => call(key, { query }),
+    post: (key, body) => call(key, { body }),
+    upload: (file, query) => call('POST /api/transfer/upload', { raw: Readable.from(file), query }),
+    download: async (job) => createReadStream((await wholeExport(jobs.folder(job), jobs.view(job))).path),
+    pause: (job, ms) => Promise.race([jobs.ended(job), delay(ms, undefined, { ref: false })]),
+    isSecret: rulesOf(masks, isSecret).isMasked,
+    jobAddress: (job) => job,
+    undoAdvice: () => undoAdvice(dataDir),
+  };
+}

@@ -1,0 +1,127 @@
+import { createWriteStream, lstatSync, readdirSync } from 'node:fs';
+import { mkdir, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { dirname, join, resolve } from 'node:path';
+import { pipeline } from 'node:stream/promises';
+import { CloseStack, count, plural } from '@vivarium/base';
+import type { CountName, JobItem, JobView } from '@vivarium/contract';
+import { StartError } from '@vivarium/host';
+import { movedPath } from '@vivarium/jute';
+import { hasCode, openScratch } from '@vivarium/platform';
+import { FaultError } from '../../base/faults.ts';
+import { countOf } from '../../writes/jobs/job-counts.ts';
+import { type CommandApi, type CommandOptions, openApi, rethrow, withPrintable } from './command-api.ts';
+import { followJob, itemsOf } from './follow-job.ts';
+import { unpackExport } from './unpack-export.ts';
+
+export interface ExportOptions extends CommandOptions {
+  readonly path: string;
+  /** A file if it ends in `.jsonl` or `.zip`, and otherwise a directory. */
+  readonly to: string;
+}
+
+/** What `--json` prints. */
+export interface ExportReport {
+  readonly outcome: 'done' | 'incomplete';
+  readonly path: string;
+  readonly to: string;
+  readonly znodes: number;
+  readonly omitted: readonly { readonly path: string; readonly reason: string }[];
+  readonly notes: readonly string[];
+}
+
+const WHY_OMITTED: Readonly<Record<string, string>> = {
+  MASKED: 'masked',
+  NOAUTH: 'not readable with these credentials',
+  NO_FILE_NAME: 'cannot be a file name',
+};
+
+const NOTES: Partial<Record<CountName<'export'>, string>> = {
+  skipped: 'Skipped ephemeral znodes',
+  withoutAcl: 'Exported without their restricted ACL',
+  withoutKind: 'Exported without their container or TTL type',
+  hiddenName: 'Names that start with a dot, which an import skips',
+  hashless: 'Exported without password hashes, so their ACL cannot be imported',
+};
+
+/** Exports a subtree through the routes that the page uses. It overwrites nothing. @throws StartError, ConfigError */
+export async function exportTree(given: ExportOptions): Promise<ExportReport> {
+  const options = withPrintable(given);
+  const { path, to, print } = options;
+  const format = /\.(jsonl|zip)$/i.exec(to)?.[1]?.toLowerCase();
+  checkDestination(to, format === undefined);
+  const stack = new CloseStack();
+  try {
+    const api = await openApi(options, stack);
+    // This fails with the usual reasons if the token or the ensemble is wrong.
+    await api.get('GET /api/guard');
+    const started = await api.post('POST /api/transfer/export', {
+      path,
+      format: format === 'jsonl' ? format : 'zip',
+    });
+    const job = await followJob(api, started.job, 'Reading', options);
+    options.signal.throwIfAborted();
+    if (job.fault?.code === 'NONODE') throw new StartError(`${path} does not exist`);
+    if (job.state !== 'done')
+      throw job.fault ? new FaultError(job.fault) : new StartError('the export was canceled');
+    const items = (await itemsOf(api, job)).filter(({ what }) => what === 'missed');
+    const omitted = items
+      .filter(({ detail }) => detail !== 'PROTECTED')
+      .map(({ path: each, detail }: JobItem) => ({
+        path: each,
+        reason: WHY_OMITTED[detail ?? ''] ?? `${detail}`,
+      }));
+    // A job lists only its first items.
+    const unlisted = countOf(job, 'missed') - items.length;
+    let znodes = countOf(job, 'nodes');
+    if (format !== undefined) await download(api, job, to);
+    else {
+      const { dir, release } = await openScratch(tmpdir());
+      stack.defer(release);
+      await download(api, job, join(dir, 'export.zip'));
+      for (const each of await unpackExport(join(dir, 'export.zip'), to)) {
+        omitted.push({ path: movedPath(each, '/', path), reason: 'cannot be a file name here' });
+        znodes -= 1;
+      }
+    }
+    const notes = notesOf(job, unlisted);
+    for (const each of omitted) print(`  omitted  ${each.path}  (${each.reason})`);
+    for (const note of notes) print(`Note: ${note}`);
+    const missing = omitted.length + unlisted;
+    print(
+      `Exported ${plural(znodes, 'znode')} to ${to}${missing > 0 ? `, and omitted ${count(missing)}` : ''}.`,
+    );
+    const isWhole = missing + countOf(job, 'hashless') === 0;
+    return { outcome: isWhole ? 'done' : 'incomplete', path, to, znodes, omitted, notes };
+  } catch (error) {
+    return rethrow(error);
+  } finally {
+    await stack.close();
+  }
+}
+
+function checkDestination(to: string, isDirectory: boolean): void {
+  const stats = lstatSync(resolve(to), { throwIfNoEntry: false });
+  if (stats === undefined) return;
+  if (stats.isSymbolicLink()) throw new StartError(`--to ${to}: is a symbolic link. Specify the real path`);
+  if (!isDirectory || !stats.isDirectory() || readdirSync(to).length > 0)
+    throw new StartError(`--to ${to}: must be a new file, or a new or empty directory`);
+}
+
+async function download(api: CommandApi, { id }: JobView, to: string): Promise<void> {
+  await mkdir(dirname(to), { recursive: true });
+  try {
+    await pipeline(await api.download(id), createWriteStream(to, { flags: 'wx', mode: 0o600 }));
+  } catch (error) {
+    if (!hasCode(error, 'EEXIST')) await rm(to, { force: true });
+    throw error;
+  }
+}
+
+function notesOf(job: JobView, unlisted: number): string[] {
+  const notes = Object.entries(NOTES).flatMap(([name, text]) => {
+    const n = countOf(job, name as CountName);
+    return n === 0 ? [] : `${text}: ${count(n)}.`;
+  });
+  return unlisted === 0 ? notes : [`Omitted, but not listed: ${count(unlisted)}.`, ...notes];
+}

@@ -1,0 +1,90 @@
+import { count } from '@vivarium/base';
+import {
+  FAULT_TEXTS,
+  type FaultCode,
+  findingMeaning,
+  type JobItem,
+  type PlanRow,
+  type PlanValue,
+  type PlanWarning,
+} from '@vivarium/contract';
+import { type Bytes, contentOf, diffSections, isText, utf8 } from '@vivarium/values';
+import { reasonOf, WARNINGS } from '../../writes/plans/plan-text.ts';
+
+/** A row of a plan as `vivarium import` prints it. It has a value only in `diff`. */
+export interface ReportRow {
+  readonly op: 'create' | 'change' | 'delete' | 'counter' | 'keep' | 'skip' | 'fail';
+  readonly path: string;
+  readonly oldBytes?: number | undefined;
+  readonly newBytes?: number | undefined;
+  readonly isUncompared?: true | undefined;
+  readonly warnings: readonly PlanWarning[];
+  /** Why nothing is written. */
+  readonly reason?: string | undefined;
+  readonly diff?: readonly string[] | undefined;
+}
+
+const SIGNS = { same: ' ', removed: '-', added: '+' } as const;
+const LEFT_OUT: Readonly<Record<string, ReportRow['op']>> = { kept: 'keep', skipped: 'skip' };
+
+/** @param mayShow whether the row gets a `diff` */
+export function reportRow(row: PlanRow, mayShow: boolean): ReportRow {
+  const { op, path, data, what = '', warnings, isUncompared } = row;
+  if (op === 'none') return { op: LEFT_OUT[what] ?? 'fail', path, warnings, reason: whyLeftOut(row) };
+  const diff = mayShow ? diffOf(row) : undefined;
+  const oldBytes = data?.before?.bytes ?? row.bytes;
+  return { op, path, oldBytes, newBytes: data?.after.bytes, isUncompared, warnings, diff };
+}
+
+export function whyLeftOut({ what, detail }: Partial<Pick<JobItem, 'what' | 'detail'>>): string {
+  if (what === 'skipped') return 'ephemeral';
+  if (what === 'conflict' || detail === 'conflict') return 'the znode is ephemeral or of a different type';
+  if (what === 'countersLost') return 'its sequence counter is too low to be raised';
+  const [code = '', line, finding = '', ...about] = (detail ?? '').split(' ');
+  if (code === 'BAD_UPLOAD')
+    return findingMeaning({ code: finding, line: Number(line), about: about.join(' '), times: 1 });
+  const isFault = line === undefined && Object.hasOwn(FAULT_TEXTS, code);
+  return isFault ? `${code}: ${FAULT_TEXTS[code as FaultCode].meaning}` : (reasonOf(detail) ?? what ?? '');
+}
+
+function diffOf({ data, whole }: PlanRow): string[] | undefined {
+  if (data === undefined || data.after.isMasked || data.before?.isMasked) return undefined;
+  const before = whole ? textOf(whole.before) : excerptOf(data.before);
+  const after = whole ? textOf(whole.after) : excerptOf(data.after);
+  if (before === null || after === null) return undefined;
+  // A final line break is no line of its own, unless it is what differs.
+  const isAlike = before === '' || before.endsWith('\n') === after.endsWith('\n');
+  const trimmed = (text: string): string => (isAlike ? text.replace(/\n$/, '') : text);
+  return diffSections(trimmed(before), trimmed(after))
+    .filter(({ isFolded }) => !isFolded)
+    .flatMap(({ rows }, index) => [
+      ...(index === 0 ? [] : ['…']),
+      ...rows.map(({ kind, text }) => `${SIGNS[kind]} ${text}`),
+    ]);
+}
+
+function textOf(base64: string): string | null {
+  const bytes = Buffer.from(base64, 'base64') as Bytes;
+  const content = isText(bytes) ? bytes : (contentOf(bytes) ?? bytes);
+  return isText(content) ? utf8.decode(content) : null;
+}
+
+function excerptOf(value: PlanValue | null): string | null {
+  if (value === null || value.bytes === 0) return '';
+  return value.text === null ? null : `${value.text}${value.isCutAfter ? '…' : ''}`;
+}
+
+export function rowLines(row: ReportRow): string[] {
+  const { op, path, oldBytes, newBytes, isUncompared, warnings, reason, diff = [] } = row;
+  const sizes = [oldBytes, newBytes].flatMap((bytes) => (bytes === undefined ? [] : count(bytes)));
+  const notes = [
+    ...(sizes.length === 0 ? [] : [`${sizes.join(' → ')} B`]),
+    ...(isUncompared ? ['masked, so it was not compared'] : []),
+    ...(reason === undefined ? [] : [reason]),
+    ...warnings.map((each) => WARNINGS[each]),
+  ];
+  return [
+    `  ${op.padEnd(8)}${path}${notes.length === 0 ? '' : `  (${notes.join('; ')})`}`,
+    ...diff.map((line) => `      | ${line}`),
+  ];
+}

@@ -1,0 +1,261 @@
+import { basename } from 'node:path';
+import { CloseStack, count, plural } from '@vivarium/base';
+import {
+  findingMeaning,
+  type GuardView,
+  IMPORT_NOTES,
+  isFolderFormat,
+  type JobView,
+  type PlanRow,
+  type RouteQuery,
+  type UploadResult,
+  type WriteGuard,
+} from '@vivarium/contract';
+import { StartError } from '@vivarium/host';
+import { isWithin, movedPath, nameOf } from '@vivarium/jute';
+import { FaultError } from '../../base/faults.ts';
+import { countOf } from '../../writes/jobs/job-counts.ts';
+import { warningLines } from '../../writes/plans/plan-text.ts';
+import { type CommandApi, type CommandOptions, openApi, rethrow, withPrintable } from './command-api.ts';
+import { followJob, itemsOf } from './follow-job.ts';
+import { type ReportRow, reportRow, rowLines, whyLeftOut } from './import-report.ts';
+import { type ImportSource, readSource } from './read-source.ts';
+import { checkUnlockReason, whileUnlocked } from './unlock.ts';
+
+const NOTES: readonly string[] = IMPORT_NOTES;
+const ROWS_AT_ONCE = '5000';
+
+export interface ImportOptions extends CommandOptions {
+  readonly source: string;
+  readonly target: string;
+  readonly reading: Pick<
+    RouteQuery<'POST /api/transfer/upload'>,
+    'format' | 'profile' | 'encoding' | 'header'
+  >;
+  /** `check` is a preview whose outcome says whether the target differs. */
+  readonly mode: 'write' | 'preview' | 'check';
+  readonly prunes: boolean;
+  readonly showsValues: boolean;
+  readonly allowsBroken: boolean;
+  readonly allowsUnchecked: boolean;
+  readonly unlockReason: string | undefined;
+  readonly guard: Pick<WriteGuard, 'reason' | 'ticket' | 'confirm' | 'harmful'>;
+  /** Asked after the plan. Nothing is written unless it resolves to true. */
+  readonly confirm: () => Promise<boolean>;
+}
+
+/** What `--json` prints. */
+export interface ImportReport {
+  /** `rejected`: nothing was written, because a confirmation is missing. */
+  readonly outcome: 'done' | 'differs' | 'uncompared' | 'incomplete' | 'rejected';
+  readonly target: string;
+  readonly notes: readonly string[];
+  readonly counts: Readonly<Record<string, number>>;
+  readonly rows: readonly ReportRow[];
+  /** Null if no job was started. */
+  readonly job: JobReport | null;
+}
+
+interface JobReport {
+  readonly id: string;
+  readonly state: JobView['state'];
+  readonly counts: Readonly<Record<string, number>>;
+  readonly failed: readonly { readonly path: string; readonly reason: string }[];
+  readonly undo: string | null;
+}
+
+interface Preview {
+  readonly job: JobView;
+  readonly target: string;
+  readonly rows: readonly PlanRow[];
+}
+
+/** Imports a directory or a file through the routes that the page uses. @throws StartError, ConfigError */
+export async function importTree(given: ImportOptions): Promise<ImportReport> {
+  const options = withPrintable(given);
+  checkUnlockReason(options.unlockReason);
+  const stack = new CloseStack();
+  try {
+    const source = readSource(options.source);
+    return await planAndWrite(await openApi(options, stack), source, options);
+  } catch (error) {
+    return rethrow(error);
+  } finally {
+    await stack.close();
+  }
+}
+
+async function planAndWrite(
+  api: CommandApi,
+  source: ImportSource,
+  options: ImportOptions,
+): Promise<ImportReport> {
+  const { print, notify, mode } = options;
+  const guard = await api.get('GET /api/guard');
+  const upload = await uploadSource(api, source, options);
+  const target = targetOf(upload, options);
+  const notes = (upload.findings ?? []).filter(({ code }) => NOTES.includes(code)).map(findingMeaning);
+  if (hasPaths(upload) && upload.root !== target)
+    notes.unshift(`${upload.root} in the file corresponds to ${target}.`);
+  print(
+    `${mode === 'check' ? 'Comparing' : 'Importing'} ${options.source} ${mode === 'check' ? 'with' : 'into'} ${target} on ${guard.connection}`,
+  );
+  for (const note of notes) print(`Note: ${note}`);
+  const preview = await makePreview(api, upload, target, options);
+  const mayShow = ({ path }: PlanRow): boolean =>
+    options.showsValues &&
+    !api.isSecret(path) &&
+    !(isWithin(path, target) && api.isSecret(movedPath(path, target, upload.root)));
+  const rows = preview.rows.map((row) => reportRow(row, mayShow(row)));
+  for (const line of [...rows.flatMap(rowLines), ...summaryLines(preview.job, options)]) print(line);
+  const report = { target, notes, counts: Object.fromEntries(preview.job.counts), rows, job: null };
+  if (mode === 'check') return { outcome: checkOutcome(preview, upload), ...report };
+  const isWhole = !rows.some(({ op }) => op === 'fail');
+  const hasWrites = preview.rows.some(({ op }) => op !== 'none');
+  const obstacles = hasWrites ? obstaclesOf(preview.job, guard, options) : [];
+  for (const line of obstacles) notify(line);
+  if (obstacles.length > 0) return { outcome: 'rejected', ...report };
+  if (mode === 'preview' || !hasWrites) return { outcome: isWhole ? 'done' : 'incomplete', ...report };
+  if (!(await options.confirm())) return { outcome: 'rejected', ...report };
+  const job = await write(api, preview, options);
+  const isDone = isWhole && job.state === 'done' && job.fault === null;
+  return { outcome: isDone ? 'done' : 'incomplete', ...report, job: await reportJob(api, job, options) };
+}
+
+/** @throws StartError if the text can be read in two ways */
+async function uploadSource(
+  api: CommandApi,
+  { file, isDirectory }: ImportSource,
+  options: ImportOptions,
+): Promise<UploadResult> {
+  const { source, reading, showProgress } = options;
+  const query = isDirectory ? ({ packed: 'folder' } as const) : { name: basename(source) };
+  showProgress(`Uploading ${count(file.length)} bytes`);
+  const upload = await api
+    .upload(file, { ...reading, ...query, keepFolders: 'true' })
+    .finally(() => showProgress(null));
+  if (upload.otherFormat !== undefined)
+    throw new StartError(
+      `${source} can be read in two ways, which give different znodes. Add --format ${upload.format} or --format ${upload.otherFormat}`,
+    );
+  return upload;
+}
+
+function hasPaths({ format, isRelative }: UploadResult): boolean {
+  return !isFolderFormat(format) && isRelative !== true;
+}
+
+/** Returns the path of the upload's root. Paths that already lie below the target stay as they are. */
+function targetOf(upload: UploadResult, { target, prunes }: ImportOptions): string {
+  const { root, format } = upload;
+  if (!hasPaths(upload) || format === 'vivarium' || root === target || !isWithin(root, target)) return target;
+  if (prunes) throw new StartError(`the file only has paths below ${root}. To prune, use that as --target`);
+  return root;
+}
+
+async function makePreview(
+  api: CommandApi,
+  { upload, findings = [] }: UploadResult,
+  target: string,
+  options: ImportOptions,
+): Promise<Preview> {
+  const started = await api
+    .post('POST /api/transfer/import-plan', { upload, target, prune: options.prunes })
+    .catch((error: unknown) => {
+      const errors = findings.filter(({ code }) => !NOTES.includes(code));
+      for (const each of errors)
+        options.notify(`Error: ${each.line === 0 ? `${each.about}: ` : ''}${findingMeaning(each)}`);
+      throw error;
+    });
+  const job = await followJob(api, started.job, 'Planning', options);
+  options.signal.throwIfAborted();
+  if (job.fault !== null) throw new FaultError(job.fault);
+  const rows: PlanRow[] = [];
+  const query = { id: job.id, limit: ROWS_AT_ONCE, ...(options.showsValues && ({ whole: 'true' } as const)) };
+  for (let hasMore = true; hasMore; ) {
+    const page = await api.get('GET /api/jobs/plan', { ...query, from: String(rows.length) });
+    rows.push(...page.rows);
+    hasMore = page.more;
+  }
+  return { job, target, rows };
+}
+
+function summaryLines(preview: JobView, { prunes }: ImportOptions): string[] {
+  const uncompared = countOf(preview, 'uncompared');
+  const failed = countOf(preview, 'failed') + countOf(preview, 'conflict');
+  const parts = [
+    `${count(countOf(preview, 'create'))} to create`,
+    `${count(countOf(preview, 'change') - uncompared)} to change`,
+    ...(prunes ? [`${count(countOf(preview, 'delete'))} to delete`] : []),
+    `${count(countOf(preview, 'same'))} unchanged`,
+    ...(uncompared > 0 ? [`${count(uncompared)} to write without comparing`] : []),
+    ...(failed > 0 ? [`${count(failed)} that cannot be written`] : []),
+  ];
+  return [`${parts.join(', ')}.`, ...warningLines(preview, 'import')];
+}
+
+function checkOutcome({ rows }: Preview, { unreadable = 0 }: UploadResult): ImportReport['outcome'] {
+  if (unreadable > 0) return 'incomplete';
+  if (rows.some(({ op, isUncompared }) => op !== 'none' && !isUncompared)) return 'differs';
+  const left = rows.filter(({ what }) => what !== 'kept' && what !== 'skipped');
+  if (left.some(({ op, detail }) => op === 'none' && detail !== 'NOAUTH')) return 'incomplete';
+  return left.length > 0 ? 'uncompared' : 'done';
+}
+
+/** Returns a line for each flag that the write lacks. */
+function obstaclesOf(preview: JobView, guard: GuardView, options: ImportOptions): string[] {
+  const lines: string[] = [];
+  const broken = countOf(preview, 'breaksJson') + countOf(preview, 'breaksSyntax');
+  if (broken > 0 && !options.allowsBroken)
+    lines.push(
+      `${plural(broken, 'valid value')} would be replaced with a syntax error. Fix the source, or add --allow-broken.`,
+    );
+  if (options.mode !== 'write') return lines;
+  const { uncheckedMembers = [] } = preview;
+  if (uncheckedMembers.length > 0 && !options.allowsUnchecked)
+    lines.push(`Verify jute.maxbuffer on ${uncheckedMembers.join(', ')}, then add --allow-unchecked.`);
+  if (guard.mode === 'locked' && options.unlockReason === undefined)
+    lines.push(`${guard.connection} is locked. This is only a preview. To write, add --unlock "REASON".`);
+  return lines;
+}
+
+function write(api: CommandApi, { job: preview, target }: Preview, options: ImportOptions): Promise<JobView> {
+  const { unlockReason } = options;
+  const { uncheckedMembers = [] } = preview;
+  const guard = {
+    ...(unlockReason && { reason: unlockReason }),
+    ...options.guard,
+    reviewed: true,
+    uncheckedMembers,
+  };
+  const body = { plan: preview.id, overwrite: true, typedName: nameOf(target) || '/', guard };
+  return whileUnlocked(api, unlockReason, guard.ticket, async (renew) => {
+    options.signal.throwIfAborted();
+    const { job } = await api.post('POST /api/transfer/import', body);
+    return followJob(api, job, 'Writing', options, renew);
+  });
+}
+
+async function reportJob(
+  api: CommandApi,
+  job: JobView,
+  { print, notify }: ImportOptions,
+): Promise<JobReport> {
+  const { id, state, fault, rejectedBy, undo } = job;
+  const failed = (state === 'done' && fault === null ? [] : await itemsOf(api, job))
+    .filter(({ what }) => what === 'failed' || what === 'inDoubt')
+    .map((item) => ({
+      path: item.path,
+      reason: item.what === 'inDoubt' ? 'possibly written' : whyLeftOut(item),
+    }));
+  const [created, changed, deleted] = (['created', 'changed', 'deleted'] as const).map((name) =>
+    count(countOf(job, name)),
+  );
+  print(`Created ${created}, changed ${changed} and deleted ${deleted}.`);
+  for (const row of failed) for (const line of rowLines({ op: 'fail', warnings: [], ...row })) print(line);
+  if (rejectedBy !== undefined) notify(`${rejectedBy} rejected the import.`);
+  else if (fault !== null) notify(fault.meaning);
+  else if (state !== 'done') notify(`The import was ${state === 'cancelled' ? 'canceled' : state}.`);
+  if (undo !== null) print(api.undoAdvice(id, undo.id));
+  return { id, state, counts: Object.fromEntries(job.counts), failed, undo: undo?.id ?? null };
+}

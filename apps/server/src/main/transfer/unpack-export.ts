@@ -1,0 +1,59 @@
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { pathPartsOf, ZipArchive } from '@vivarium/backups';
+import { StartError } from '@vivarium/host';
+import { allowedFileName, hasCode } from '@vivarium/platform';
+import { DATA_FILE, PARTIAL_COMMENT, PARTIAL_FILE } from '../../writes/transfer/folder-layout.ts';
+
+const PARTIAL_TEXT = `This export is missing some znodes, so "vivarium import --prune" rejects this directory.
+Delete this file once you have checked that the directory has everything that must not be pruned.
+`;
+/** The errors of a name that is too long, is not allowed, or differs from a sibling's only by case. */
+const BAD_NAME = ['ENAMETOOLONG', 'EEXIST', 'EINVAL', 'EILSEQ', 'EISDIR'];
+
+/** Git would run what is in a `.git` directory. */
+function isWritable(name: string): boolean {
+  return allowedFileName(name) === name && name.toLowerCase() !== '.git' && name !== PARTIAL_FILE;
+}
+
+/**
+ * Writes the contents of a ZIP export's one folder into a directory. Returns the values that it could not write, as
+ * paths below `/`.
+ */
+export async function unpackExport(file: string, to: string): Promise<string[]> {
+  const zip = await ZipArchive.open(file);
+  try {
+    mkdirSync(to, { recursive: true, mode: 0o700 });
+    // The mark comes first, so that an interrupted export has it too.
+    writeFileSync(join(to, PARTIAL_FILE), PARTIAL_TEXT, { flag: 'wx' });
+    const omitted = new Set<string>();
+    const folders = new Set(['']);
+    for (const entry of (await zip.list()).entries) {
+      const parts = pathPartsOf(entry.name)?.slice(1);
+      if (parts === undefined) throw new StartError(`the export contains the invalid name ${entry.name}`);
+      const name = parts.at(-1);
+      if (name === undefined) continue;
+      const parent = parts.slice(0, -1).join('/');
+      const data = entry.type === 'directory' ? null : await entry.read();
+      const isWritten = folders.has(parent) && isWritable(name) && create(join(to, ...parts), data);
+      if (!isWritten) omitted.add(`/${name === DATA_FILE ? parent : parts.join('/')}`);
+      else if (data === null) folders.add(parts.join('/'));
+    }
+    if (omitted.size === 0 && zip.comment.split('\n')[2] !== PARTIAL_COMMENT) rmSync(join(to, PARTIAL_FILE));
+    return [...omitted];
+  } finally {
+    zip.close();
+  }
+}
+
+/** Creates a file or, without data, a directory. Returns false if the file system rejects its name. */
+function create(path: string, data: Buffer | null): boolean {
+  try {
+    if (data === null) mkdirSync(path);
+    else writeFileSync(path, data, { flag: 'wx', mode: 0o600 });
+    return true;
+  } catch (error) {
+    if (hasCode(error, ...BAD_NAME)) return false;
+    throw error;
+  }
+}

@@ -1,0 +1,111 @@
+import { inParallel } from '@vivarium/base';
+import { isMaskedAcl } from '@vivarium/contract';
+import { isWithin, joinPath, nameOf, parentOf, sortByName } from '@vivarium/jute';
+import { bulkReader, namesOf } from '../../tree/tree-reader.ts';
+import { readSubtree, type SubtreeNode } from '../jobs/read-subtree.ts';
+import type { CurrentNodeResult } from '../plans/current-node.ts';
+import type { PlannerContext } from '../plans/plan-draft.ts';
+import { contentOf } from '../plans/step.ts';
+import type { StepChecks } from '../plans/step-checks.ts';
+import type { WantedNode } from '../plans/wanted-node.ts';
+import { planDeletes } from './delete-steps.ts';
+import type { NodeToDelete } from './delete-warnings.ts';
+
+const IN_FLIGHT = 128;
+
+/** Finds the subtrees that exist only in the target of an import or a restore. */
+export class ExtraSubtrees {
+  readonly #root: string;
+  readonly #wanted = new Set<string>();
+  /** The znodes of the target that have children, and whose children in the source are known. */
+  readonly #parents: string[] = [];
+
+  constructor(root: string) {
+    this.#root = root;
+  }
+
+  /** Notes a znode of the source, and what is at its path. */
+  see({ path, kind, isHidden }: WantedNode, current: CurrentNodeResult): void {
+    if (!isWithin(path, this.#root) || this.#wanted.has(path)) return;
+    this.#wanted.add(path);
+    if (current === null || current === 'NOAUTH' || isHidden === true || kind === 'ephemeral') return;
+    if (current.stat.numChildren > 0) this.#parents.push(path);
+  }
+
+  /** Returns their roots, once all of the source has been seen. */
+  async roots({ job, context }: PlannerContext): Promise<string[]> {
+    const tree = bulkReader(context.tree, job.reading());
+    const lists = await inParallel(this.#parents, IN_FLIGHT, async (parent) => {
+      const names = await job.withRetry(() => namesOf(tree, parent));
+      if (typeof names === 'string') return [];
+      const extra = names.filter((name) => !this.#wanted.has(joinPath(parent, name)));
+      return sortByName(extra).map((name) => joinPath(parent, name));
+    });
+    return lists.flat();
+  }
+}
+
+export interface PruneOptions {
+  /** Whether the source could have a znode with this name. Default: any. */
+  readonly canHold?: (name: string) => boolean;
+  /** Keeps the znodes that were written after this transaction. */
+  readonly seenUntilZxid?: number;
+}
+
+/** Plans deleting subtrees that a source lacks. A znode that must stay keeps its ancestors, and is listed as `kept`. */
+export async function planPrune(
+  planning: PlannerContext,
+  checks: StepChecks,
+  roots: readonly string[],
+  { canHold = () => true, seenUntilZxid = Infinity }: PruneOptions = {},
+): Promise<void> {
+  const { job, context, draft } = planning;
+  const { isMasked } = context.ensembleHandles.current.rules();
+  const kept = new Map<string, string>();
+  const isHeld = (path: string): boolean => {
+    if (canHold(nameOf(path))) return true;
+    kept.set(path, 'pruneName');
+    return false;
+  };
+  const whyKept = ({ path, stat, made, acl, fault }: SubtreeNode): string | null => {
+    if (made.kind === 'ephemeral') return 'pruneEphemeral';
+    if (isMasked(path)) return 'pruneMasked';
+    // No undo could bring back an ACL whose hashes are hidden.
+    if (fault !== null || acl === undefined || isMaskedAcl(acl)) return 'pruneUnreadable';
+    return stat.mzxid > seenUntilZxid ? 'changedSince' : null;
+  };
+  const found: NodeToDelete[] = [];
+  const wants = { data: false, acl: true, tops: roots.filter(isHeld), only: isHeld };
+  for await (const chunk of wants.tops.length === 0 ? [] : readSubtree(job, context, '/', wants)) {
+    for (const node of chunk) {
+      const why = whyKept(node);
+      if (why === null) found.push({ path: node.path, stat: node.stat, made: node.made });
+      else kept.set(node.path, why);
+    }
+    job.advance(chunk.length);
+  }
+  const staying = new Set<string>();
+  for (const [path, why] of kept) {
+    draft.leaveOut('kept', path, why);
+    for (let up = parentOf(path); up !== '/' && !staying.has(up); up = parentOf(up)) staying.add(up);
+  }
+  draft.report.names('delete');
+  const groups: NodeToDelete[][] = [];
+  const groupOf = new Map<string, NodeToDelete[]>();
+  for (const node of found) {
+    if (staying.has(node.path)) {
+      draft.leaveOut('kept', node.path, 'pruneParent');
+      continue;
+    }
+    const group = groupOf.get(parentOf(node.path)) ?? [];
+    if (group.push(node) === 1) groups.push(group);
+    groupOf.set(node.path, group);
+    draft.report.add('delete');
+    draft.report.item('delete', node.path, { bytes: node.stat?.dataLength ?? null });
+  }
+  const childrenFirst = groups.map((group) => group.reverse());
+  await planDeletes(planning, checks, childrenFirst, (stat) => ({
+    numChildren: stat.numChildren,
+    ...contentOf(stat),
+  }));
+}

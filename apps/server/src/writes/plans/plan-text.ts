@@ -1,0 +1,53 @@
+// The words in which commands print a plan.
+import { plural } from '@vivarium/base';
+import { isTooLargeToUndo, type JobView, type PlanRow, type PlanWarning } from '@vivarium/contract';
+import { countOf } from '../jobs/job-counts.ts';
+import { sizeWarnings, TOO_LARGE_DATA } from '../znodes/write-limits.ts';
+
+export const WARNINGS: Readonly<Record<PlanRow['warnings'][number], string>> = {
+  unmasked: 'its masked value will become visible',
+  wider: 'its ACL will become more permissive',
+  widerThanParent: "its ACL is more permissive than its parent's",
+  denied: 'not writable with these credentials',
+  belowProtected: 'protected, will be skipped',
+  overHardQuota: 'exceeds a hard quota',
+  overSoftQuota: 'exceeds a soft quota',
+  schemeUnverified: 'the servers may not support its ACL scheme',
+  breaksJson: 'is no longer valid JSON',
+  breaksSyntax: 'is no longer valid YAML, XML or properties',
+  badSyntax: 'has a syntax error',
+  insideWord: 'part of a longer number or name',
+  noUndo: 'cannot be undone',
+  undoDenied: 'cannot be undone with these credentials',
+  undoOversized: 'undoing it would exceed jute.maxbuffer',
+  undoOverQuota: 'undoing it may exceed a hard quota',
+  undoNeedsParent: 'undo may not restore its parent',
+  ttlUnverified: 'requires extendedTypesEnabled',
+  limitUnknown: "may exceed a member's jute.maxbuffer",
+  javaReadLimit: 'too large for Java clients with the default jute.maxbuffer',
+};
+
+const REASONS: Readonly<Record<string, string>> = {
+  [TOO_LARGE_DATA]: `${TOO_LARGE_DATA}: exceeds jute.maxbuffer`,
+  pruneEphemeral: 'ephemeral',
+  pruneMasked: 'masked',
+  pruneUnreadable: 'its value or ACL cannot be read',
+  pruneName: 'the source cannot contain this name',
+  pruneParent: 'a descendant is kept',
+};
+
+/** Returns why a row or an item is left out. */
+export function reasonOf(detail: string | null | undefined): string | undefined {
+  return REASONS[detail ?? ''] ?? detail ?? undefined;
+}
+
+/** Returns a line for each warning of a preview. `noun` names its job. */
+export function warningLines(preview: JobView, noun: string): string[] {
+  return [
+    ...(isTooLargeToUndo(preview.counts) ? [`Warning: this ${noun} is too large to be undone.`] : []),
+    ...(Object.keys(WARNINGS) as PlanWarning[])
+      .filter((name) => countOf(preview, name) > 0)
+      .map((name) => `Warning for ${plural(countOf(preview, name), 'znode')}: ${WARNINGS[name]}.`),
+    ...sizeWarnings(preview.uncheckedMembers ?? [], 0).map(({ meaning }) => `Warning: ${meaning}`),
+  ];
+}
