@@ -18,7 +18,7 @@ const [slow, fuzz, mocking] = unitTests(
   /^\/\/ @module-tag fuzz$/m,
   /vi\.mock\(|syncBuiltinESMExports/,
 );
-const sim = slow.filter((file) => file.startsWith('packages/sim/') && !fuzz.includes(file));
+const sim = slow.filter((file) => /^(packages\/sim|e2e\/incidents)\//.test(file) && !fuzz.includes(file));
 const servers = slow.filter((file) => !fuzz.includes(file) && !sim.includes(file));
 /** Tests that replace modules need a process of their own. */
 const isolated = mocking.filter((file) => !slow.includes(file));

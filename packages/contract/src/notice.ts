@@ -8,6 +8,9 @@ const name = Type.String({ maxLength: 200 });
 /** The name of a member. Activity joins those of members that fail together, so it can be of any length. */
 const memberNames = Type.String();
 
+/** Set if the outage began during a monitoring gap, or the clock jumped, so that its stated length may be wrong. */
+const isUnmeasured = Type.Optional(Type.Literal(true));
+
 /** An important event, which is kept for NOTICES_KEPT_MS. */
 export const noticeFacts = Type.Union([
   /** An election ended. `from` is the previous leader; null if it is unknown or the ensemble has just started. */
@@ -56,15 +59,19 @@ export const noticeFacts = Type.Union([
     { what: Type.Literal('suspended'), forMs: Type.Number(), hasSlept: Type.Boolean() },
     noExtraKeys,
   ),
+  /** The clock of Vivarium's machine was set back. Earlier events keep their times. */
+  Type.Object({ what: Type.Literal('clockSetBack'), byMs: Type.Number() }, noExtraKeys),
   Type.Object(
     {
       what: Type.Literal('memberDown'),
       name: memberNames,
-      /** Absent in events of earlier releases. An event with the same time and another state corrects this one. */
+      /** Absent in events of earlier releases. */
       condition: Type.Optional(memberCondition),
       reason: orNull(reasonData),
       /** Set if the member was only not reachable from here, and may have served all the time. */
       isUnobserved: Type.Optional(Type.Literal(true)),
+      /** Between which times the outage began, if that was not seen. */
+      startBoundsMs: Type.Optional(Type.Object({ min: Type.Number(), max: Type.Number() }, noExtraKeys)),
       /** How long the member was down. Present only if the later `memberBack` event was merged into this event. */
       awayMs: Type.Optional(Type.Number()),
     },
@@ -79,8 +86,9 @@ export const noticeFacts = Type.Union([
       isServing: Type.Optional(Type.Literal(true)),
       /** Set if the member was only unreachable from here, and may have served all the time. */
       wasUnreachable: Type.Optional(Type.Literal(true)),
-      /** Set if Vivarium was restarted meanwhile, so that `awayMs` is an upper bound. */
+      /** Set if the member returned during a monitoring gap, so that `awayMs` is an upper bound. */
       isUnobserved: Type.Optional(Type.Literal(true)),
+      isUnmeasured,
       /** Set if the member was already out when Vivarium started, so that `awayMs` is a lower bound. */
       wasOutAtStart: Type.Optional(Type.Literal(true)),
       /** Set if the member answers, but had not begun to serve 3 s later. Another event follows when it does. */
@@ -97,6 +105,7 @@ export const noticeFacts = Type.Union([
       forMs: Type.Number(),
       /** Set if Vivarium was restarted meanwhile, so that `forMs` is an upper bound. */
       isUnobserved: Type.Optional(Type.Literal(true)),
+      isUnmeasured,
     },
     noExtraKeys,
   ),

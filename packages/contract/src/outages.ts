@@ -2,11 +2,23 @@ import Type, { type Static } from 'typebox';
 import { memberCondition } from './member-condition.ts';
 import { noExtraKeys, orNull, wallMs } from './scalars.ts';
 
+const bounds = Type.Object({ min: wallMs, max: wallMs }, noExtraKeys);
+
 /** A time in which one member was down or not responding. */
 const memberOutage = Type.Object(
   {
+    /** Stays the same across corrections and restarts. Each correction raises `revision`. */
+    id: Type.String(),
+    revision: Type.Integer(),
     name: Type.String(),
     sinceMs: wallMs,
+    /** The true start and end lie between these times. */
+    startBoundsMs: bounds,
+    endBoundsMs: orNull(bounds),
+    /** Set if it began while Vivarium could not see the member, so that only the bounds date its start. */
+    isStartUnobserved: Type.Optional(Type.Literal(true)),
+    /** The recorded election that names this outage as its cause. */
+    electionId: orNull(Type.Integer()),
     /** Absent if an earlier release recorded the outage. */
     condition: Type.Optional(memberCondition),
     /** When it was seen to serve again, or left the ensemble; null until then. */

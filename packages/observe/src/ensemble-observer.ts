@@ -15,9 +15,9 @@
 import { epochOf, type Zxid } from '@vivarium/jute';
 import {
   answersOf,
+  type EarlierRecords,
   EMPTY_VIEW,
   type EnsembleView,
-  type FailoverRecord,
   foldEvent,
   History,
   type HistoryEntry,
@@ -61,8 +61,7 @@ export interface EnsembleObserverOptions {
   readonly ask?: Ask;
   /** Whether to emit the configuration problems that members list in `srvr`; see StatusPollerOptions. */
   readonly tellsFaults?: boolean;
-  /** Recorded elections of earlier runs, oldest first. */
-  readonly failovers?: readonly FailoverRecord[];
+  readonly earlier?: EarlierRecords;
   /**
    * If set, receives the status poller's events and must pass them to `accept` later. By default they go to `accept`
    * immediately.
@@ -101,7 +100,7 @@ export class EnsembleObserver {
   constructor(options: EnsembleObserverOptions) {
     this.options = options;
     this.given = options.members.map(addressOf);
-    this.current = { ...EMPTY_VIEW, failovers: options.failovers ?? [] };
+    this.current = { ...EMPTY_VIEW, ...options.earlier };
     this.history = new History(options.historyCapacity ?? 10_000);
     this.members = options.members;
     this.poller = this.pollerOf(options.members);
@@ -243,7 +242,7 @@ export class EnsembleObserver {
 
   start(): void {
     this.suspensions ??= new SuspensionWatch(this.options.clock ?? systemClock, (event) => {
-      this.poller.forget();
+      if (event.type === 'suspended') this.poller.forget();
       this.accept(event);
     });
     this.poller.start();

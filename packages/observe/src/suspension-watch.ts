@@ -13,10 +13,12 @@ const STALLED_MS = 1_500;
 const SHOWN_MS = 2_500;
 /** Even this short a sleep would date a change too late, because ages are measured by the monotonic clock, ms. */
 const NAPPED_MS = 100;
+/** A smaller step back can come from a delay between the readings of the two clocks, ms. */
+const SET_BACK_MS = 500;
 
 /**
  * Detects that this process did not run: it was stopped, or the machine slept. In a sleep only the wall clock advances,
- * so a wall clock that is set forward looks the same.
+ * so a wall clock that is set forward looks the same. It also reports a wall clock that is set back.
  */
 export class SuspensionWatch {
   private readonly clock: Clock;
@@ -54,8 +56,10 @@ export class SuspensionWatch {
     const wallMs = this.clock.wallMs();
     const countedMs = atMs - this.atMs;
     const forMs = Math.max(countedMs, wallMs - this.wallMs);
+    const setBackMs = countedMs - (wallMs - this.wallMs);
     this.atMs = atMs;
     this.wallMs = wallMs;
+    if (setBackMs >= SET_BACK_MS) this.#reportSetBack(setBackMs);
     const sleptMs = forMs - countedMs;
     const hasSlept = sleptMs >= NAPPED_MS;
     if (forMs >= SUSPENDED_MS || sleptMs >= SLEPT_MS) this.#report(forMs, hasSlept);
@@ -68,6 +72,13 @@ export class SuspensionWatch {
   reportStall(): void {
     if (this.#stall !== null && this.atMs - this.#stall.untilAtMs <= SHOWN_MS)
       this.#report(this.wallMs - this.#stall.sinceMs, this.#stall.hasSlept);
+  }
+
+  #reportSetBack(byMs: number): void {
+    const { atMs, wallMs } = this;
+    if (this.#stall !== null) this.#stall = { ...this.#stall, sinceMs: this.#stall.sinceMs - byMs };
+    this.seq += 1;
+    this.onEvent({ seq: this.seq, atMs, wallMs, member: 0, type: 'clockSetBack', byMs });
   }
 
   #report(forMs: number, hasSlept: boolean): void {

@@ -113,7 +113,7 @@ describe('a time in which the observer did not run', () => {
       type: 'zxidSeen',
       zxid: 1,
     });
-    expect(types).toEqual(['suspended', 'zxidSeen']);
+    expect(types).toEqual([...(wallMs < 0 ? ['clockSetBack'] : []), 'suspended', 'zxidSeen']);
     expect(ensemble.view).toMatchObject({ suspension: { forMs: 60_000, hasSlept }, members: [{ id: 1 }] });
     ensemble.stop();
   });

@@ -1,5 +1,7 @@
 import { foldFacts, hasBetterSource } from './facts/fold-facts.ts';
 import { foldHistory } from './history/fold-history.ts';
+import { foldOutages } from './history/fold-outages.ts';
+import { setClockBack } from './history/set-clock-back.ts';
 import { judge } from './judgement/judge.ts';
 import type { EnsembleView } from './model/ensemble-view.ts';
 import type { TimelineEvent } from './model/event.ts';
@@ -11,9 +13,10 @@ import { dated } from './model/event-times.ts';
  * changes nothing returns the same view.
  */
 export function foldEvent(view: EnsembleView, given: TimelineEvent): EnsembleView {
+  if (given.type === 'clockSetBack') return setClockBack(view, given.byMs, given.wallMs);
   const event = dated(given, view);
   if (hasBetterSource(view, event)) return view;
   const noted = foldFacts(view, event);
   const judged = judge(view, noted);
-  return foldHistory(view, judged, event);
+  return foldOutages(view, foldHistory(view, judged, event), event);
 }

@@ -28,6 +28,7 @@ export {
 } from './model/condition.ts';
 export type { RemovedMember } from './model/ensemble-view.ts';
 export {
+  type EarlierRecords,
   EMPTY_VIEW,
   type EnsembleView,
   isFailingOver,
@@ -61,9 +62,19 @@ export {
   gapBoundsOf,
   isElection,
   isVague,
-  type Suspension,
+  wasAlreadyOut,
 } from './model/failover.ts';
 export type { LaneFigures, MonitorFigures, TimedCount } from './model/figures.ts';
+export {
+  isOutageOf,
+  OUTAGES_KEPT,
+  type Outage,
+  type OutageDraft,
+  type OutageEnding,
+  outageState,
+  outageTime,
+  withEnd,
+} from './model/outage.ts';
 export { isVoter, neededOf, Quorum } from './model/quorum.ts';
 export { isCut } from './model/reach.ts';
 export { faultKey, type StandingFault } from './model/standing-fault.ts';
@@ -71,7 +82,7 @@ export type { StateChange } from './model/state-change.ts';
 export { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from './model/time-units.ts';
 export { hasQuorum, isPartlySeen, marginOf, type Verdict } from './model/verdict.ts';
 export { type CastFacts, compareVotes } from './model/vote-order.ts';
-export { LATE_MS, PAUSE_MS, WITNESS_MS } from './model/waiting-times.ts';
+export { ELECTION_MS, LATE_MS, PAUSE_MS, PROMPT_MS, WITNESS_MS } from './model/waiting-times.ts';
 export { zhStates } from './readers/chinese-states.ts';
 export {
   type Consequence,
@@ -124,5 +135,6 @@ export {
 export { SessionFold, type SessionRecords } from './sessions/session-fold.ts';
 export { ENDED_TOGETHER_MS, SLOW_REPLY_MS } from './sessions/session-times.ts';
 export { hasMissedHeartbeat, isNearExpiry, silenceMs } from './sessions/silence.ts';
+export { restoreOutages } from './stored/restore-outages.ts';
 export { readHighestTotal, upgradeObservation, upgradeReason, upgradeRecovery } from './stored/upgrade.ts';
 export { violations } from './trace.ts';

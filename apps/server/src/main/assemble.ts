@@ -10,8 +10,8 @@ import { DemoRunner } from '../features/demo/demo-runner.ts';
 import type { HealthEngine } from '../health/engine/engine.ts';
 import { EnsembleSummary } from '../health/ensemble-summary.ts';
 import { type HealthOptions, openHealth } from '../health/open-health.ts';
+import { EnsembleRecorder } from '../history/activity/record/ensemble-recorder.ts';
 import { EventLog } from '../history/activity/store/event-log.ts';
-import { MemberNotices } from '../history/notices/member-notices.ts';
 import { RequestMeter } from '../http/metrics/request-meter.ts';
 import type { WatchedEnsemble } from '../source/ensemble/settings/watched-ensemble.ts';
 import { openLiveSource } from '../source/live-source.ts';
@@ -65,7 +65,9 @@ export async function assembleServices(options: AssembleOptions, shared: SharedS
   const { moves, rules, masks } = openMasks(shared, name, tag, state.recordsDir);
   // A page that resumes the stream must not get changes that were read under the earlier masks.
   masks.onChange(() => hub.renew());
-  const unmasked = stack.use(await openLiveSource(watched, { hub, wallMs, port, isMasked: masks.isMasked }));
+  const eventLog = stack.use(await EventLog.open(state.dir, wallMs));
+  const sourceDeps = { hub, wallMs, port, isMasked: masks.isMasked, logged: eventLog.earlierRecords() };
+  const unmasked = stack.use(await openLiveSource(watched, sourceDeps));
   const source = maskedSource(unmasked, masks.isMasked);
   const { viewModel } = source.status;
   const { clients } = source.writer;
@@ -75,8 +77,7 @@ export async function assembleServices(options: AssembleOptions, shared: SharedS
   // Writes need the real values, for example to undo them.
   const writing = { ...context, source: unmasked };
 
-  const eventLog = stack.use(await EventLog.open(state.dir, wallMs));
-  const notices = stack.use(new MemberNotices({ hub, viewModel }));
+  const notices = recordEnsemble(context, eventLog);
   const readers = openReaders(context, eventLog);
   const guard = await openGuard(writing, options, shared.locks, readers);
   const { writes, undo } = guard;
@@ -142,6 +143,16 @@ export async function assembleServices(options: AssembleOptions, shared: SharedS
     separate: options.separate ?? null,
     storage: folderMeter(dataDir),
   };
+}
+
+/** Stores what is observed of the members in the event log. */
+function recordEnsemble({ stack, source }: EnsembleContext, log: EventLog): EnsembleRecorder {
+  const { status } = source;
+  const recorder = stack.use(new EnsembleRecorder(log));
+  const record = (): void => recorder.update(status.viewModel.current);
+  record();
+  stack.defer(status.subscribe(record));
+  return recorder;
 }
 
 function applicationsIn({ applications = [] }: AssembleOptions) {

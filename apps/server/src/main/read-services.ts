@@ -1,6 +1,7 @@
 import type { RecipeView } from '@vivarium/contract';
 import { isWithin } from '@vivarium/jute';
 import { repeat } from '@vivarium/observe';
+import { servesClients } from '@vivarium/timeline';
 import { ApplicationRegistry } from '../features/applications/application-registry.ts';
 import { LoadMeter } from '../features/load/load-meter.ts';
 import { openOutline } from '../features/outline/open-outline.ts';
@@ -12,10 +13,11 @@ import { SessionPages } from '../features/sessions/session-pages.ts';
 import { SessionRegistry } from '../features/sessions/session-registry.ts';
 import { TreeOwners } from '../features/sessions/tree-owners.ts';
 import type { HealthEngine } from '../health/engine/engine.ts';
+import { hasStartedSince } from '../health/facts/status.ts';
+import type { EnsembleRecorder } from '../history/activity/record/ensemble-recorder.ts';
 import type { EventLog } from '../history/activity/store/event-log.ts';
 import { sessionEndStore } from '../history/activity/store/session-end-store.ts';
 import { actionNotice } from '../history/notices/action-notice.ts';
-import type { MemberNotices } from '../history/notices/member-notices.ts';
 import { NoticeRecorder } from '../history/notices/notices.ts';
 import { TxnHistoryReader } from '../source/ensemble/txns/txn-history.ts';
 import { SessionEnds } from '../source/sessions/session-ends.ts';
@@ -141,6 +143,10 @@ export function openClientViews(
       sessions,
       roles: () => rolesOf(applications.latestClients(), (session) => aliases.of(session)),
       nameOf,
+      hasServedSince: (id, atMs) =>
+        source.status.viewModel
+          .view()
+          .members.some((each) => each.id === id && servesClients(each) && !hasStartedSince(each, atMs)),
       wallMs,
     }),
     load: stack.use(new LoadMeter({ source, aliases, isOwn: isOwnIn(source), wallMs })),
@@ -186,7 +192,7 @@ export async function openOverview(
     health,
     notices: members,
     eventLog: log,
-  }: { health: HealthEngine; notices: MemberNotices; eventLog: EventLog },
+  }: { health: HealthEngine; notices: EnsembleRecorder; eventLog: EventLog },
 ): Promise<{ onOverviewAsked: () => void; onOverviewOpened: () => void }> {
   const outline = stack.use(openOutline(hub, source, index, applications, recipes, wallMs));
   // Skip configuration znodes of a recognised application such as Solr, because they change constantly. The state of a
@@ -198,8 +204,6 @@ export async function openOverview(
   const notices = stack.use(
     await NoticeRecorder.open({ hub, members, log, dir: state.dir, recipes: noted, masksBelow, departureOf }),
   );
-  // Report unfinished elections and outages while they can still be recorded.
-  stack.defer(() => members.flush());
   masks.onChange(() => {
     outline.forgetValues();
     health.forgetValues();

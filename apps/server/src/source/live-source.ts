@@ -1,3 +1,4 @@
+import type { EarlierRecords } from '@vivarium/timeline';
 import type { StreamHub } from '../stream/hub.ts';
 import type { MaskPredicate } from '../tree/masked-tree.ts';
 import { EnsembleClients } from './connection/ensemble-clients.ts';
@@ -19,12 +20,14 @@ export interface LiveSourceDeps {
   readonly port: () => number;
   /** Applies to the changes that the source publishes. For its readers, see `maskedSource`. */
   readonly isMasked: MaskPredicate;
+  /** What the event log has of earlier runs. */
+  readonly logged?: EarlierRecords;
 }
 
 /** Starts observing a running ensemble. Being embedded or not becomes a set of capabilities here. */
 export async function openLiveSource(
   watched: WatchedEnsemble,
-  { hub, wallMs, port, isMasked }: LiveSourceDeps,
+  { hub, wallMs, port, isMasked, logged }: LiveSourceDeps,
 ): Promise<LiveSource & { close(): Promise<void> }> {
   const { adminPorts, members: named, ensemble, embedded } = watched;
   const clients = watched.clients ?? EnsembleClients.plain(named);
@@ -33,7 +36,7 @@ export async function openLiveSource(
   const hosts = new NamedHosts({ named, polled: () => polled, route, ownPorts: () => [port()] });
   const admin = adminPorts === undefined ? null : new AdminServers(hosts, adminPorts.zookeeper);
   const ask = admin === null ? clients.ask : askOrAdmin(clients.ask, admin);
-  const watch = await watchEnsemble(watched, hub, wallMs, ask, isMasked);
+  const watch = await watchEnsemble(watched, hub, wallMs, ask, isMasked, logged);
   const { status, transactions, writer } = watch;
   polled = status.members;
   const memberOf = (id: number) => status.viewModel.current.members.find((each) => each.id === id);

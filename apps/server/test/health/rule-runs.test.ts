@@ -4,6 +4,7 @@ import { DAY_MS } from '@vivarium/timeline';
 import fc from 'fast-check';
 import { expect, it, vi } from 'vitest';
 import { runs } from '../../../../e2e/harness/runs.ts';
+import { outageOf } from '../../../../packages/timeline/test/outage-records.ts';
 import { CheckRunner } from '../../src/health/engine/checks.ts';
 import type { Collector, CollectorDeps, Reading } from '../../src/health/engine/collector.ts';
 import { FactStore } from '../../src/health/engine/fact-store.ts';
@@ -11,7 +12,7 @@ import { defineRule, type RuleContext, type RuleOutcome } from '../../src/health
 import type { FactLookup } from '../../src/health/engine/rule-run.ts';
 import { backups } from '../../src/health/facts/backups.ts';
 import { certificates } from '../../src/health/facts/certificates.ts';
-import { memberStops } from '../../src/health/facts/member-stops.ts';
+import { outages } from '../../src/health/facts/outages.ts';
 import { serverLogs } from '../../src/health/facts/server-logs.ts';
 import { status, statusWithCounters } from '../../src/health/facts/status.ts';
 import { RULES } from '../../src/health/rules/all-rules.ts';
@@ -195,7 +196,7 @@ it('gives the results of running every rule in every step, for the real rules an
         const members = next.map((more, index) => member(index + 1, { version: '3.9.6', ...more }));
         const reading = { value: statusOf(members, { failovers }) };
         readings.set(status, reading).set(statusWithCounters, reading);
-        readings.set(memberStops, { value: new Map([[2, stops]]) });
+        readings.set(outages, { value: stops.map((atMs) => outageOf('zk-2', atMs, atMs)) });
       }
       const failed = checks.step(latest, nowMs).flatMap(({ gaps }) => gaps);
       expect(failed.filter(({ code }) => code === 'ruleFailed')).toEqual([]);

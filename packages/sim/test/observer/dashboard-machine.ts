@@ -4,8 +4,9 @@ import type { EventQueue } from '../../src/clock/event-queue.ts';
 /** Name of the dashboard's machine in the simulated network. */
 export const DASHBOARD = 'dashboard';
 
-/** The machine that runs the observer. Its wall clock shows the true time of the run. */
+/** The machine that runs the observer. Its wall clock shows the true time of the run, plus `aheadMs`. */
 export class DashboardMachine implements Clock {
+  aheadMs = 0;
   readonly #schedule: EventQueue;
   #sleptUs = 0;
   /** Callbacks that wait for the end of a suspension; null while the process runs. */
@@ -25,7 +26,7 @@ export class DashboardMachine implements Clock {
   }
 
   wallMs(): number {
-    return this.#schedule.nowUs / 1_000;
+    return this.#schedule.nowUs / 1_000 + this.aheadMs;
   }
 
   after(ms: number, call: () => void): () => void {

@@ -13,7 +13,7 @@ import { withFigures, withLanes } from './failover-lanes.ts';
 import { addMark, marksOf } from './failover-marks.ts';
 import { isFalseAlarm, withLateRefusal, withOutage, withWinnersProof } from './failover-outage.ts';
 import { asSilence, asUnobserved, unobservedLane } from './failover-unnoticed.ts';
-import { gapBeforeFirstLeader } from './fold-gap.ts';
+import { gapBeforeFirstLeader, gapEndMs } from './fold-gap.ts';
 import { duringMissedOutage } from './fold-outage-bounds.ts';
 import { endedSilence } from './fold-silence.ts';
 import { blameSuspension, withSuspension, withUnseenStart } from './fold-suspension.ts';
@@ -43,7 +43,7 @@ export function foldFailovers(
     return [...records, advance(begun, before, after, event)].slice(-FAILOVERS_KEPT);
   }
   const silence = endedSilence(before, after, event.wallMs);
-  if (silence !== null && silence.sinceMs >= (records.at(-1)?.gapSinceMs ?? 0) + (records.at(-1)?.gapMs ?? 0))
+  if (silence !== null && silence.sinceMs >= gapEndMs(records.at(-1), event.wallMs))
     return [...records, asSilence(begin(id, before, after, event), silence, after, event)].slice(
       -FAILOVERS_KEPT,
     );

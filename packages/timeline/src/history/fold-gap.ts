@@ -2,6 +2,7 @@ import { isListing } from '../facts/configuration.ts';
 import { type EnsembleView, type Gap, isEmbedded, type MemberView } from '../model/ensemble-view.ts';
 import { epochOf } from '../model/epoch-of.ts';
 import { clamp, type TimedEvent } from '../model/event-times.ts';
+import type { FailoverRecord } from '../model/failover.ts';
 import { isVoter, Quorum } from '../model/quorum.ts';
 import { hasQuorum, isPartlySeen } from '../model/verdict.ts';
 import { BLIP_MS, HUNG_MS, IN_FLIGHT_MS, PROMPT_MS, READ_MS, RESIGNED_MS } from '../model/waiting-times.ts';
@@ -132,9 +133,15 @@ export function withEvidence(gap: Gap, view: EnsembleView, { wallMs }: TimedEven
   const silentMs = Math.min(leaderSilentMs ?? noticedMs, followersSilentMs(view, wallMs));
   const hasHung = noticedMs - silentMs <= HUNG_MS;
   const previous = view.failovers.findLast(({ gapMs, toEpoch }) => gapMs !== null && toEpoch !== null);
-  const earliestMs = Math.max(writableMs, (previous?.gapSinceMs ?? 0) + (previous?.gapMs ?? 0));
+  const earliestMs = Math.max(writableMs, gapEndMs(previous, wallMs));
   const sinceMs = clamp(hasHung ? Math.min(silentMs, noticedMs) : noticedMs, earliestMs, wallMs);
   return { ...gap, sinceMs, sinceAtMs: gap.sinceAtMs + (sinceMs - gap.sinceMs) };
+}
+
+/** Returns when a record's outage ended; 0 if that is still ahead, because the clock has been set back since. */
+export function gapEndMs(record: FailoverRecord | undefined, nowMs: number): number {
+  const endMs = (record?.gapSinceMs ?? 0) + (record?.gapMs ?? 0);
+  return (record?.endedMs ?? 0) > nowMs ? 0 : endMs;
 }
 
 /** Returns since when a leader that answers has lacked the followers for a quorum; infinity if that is not so. */

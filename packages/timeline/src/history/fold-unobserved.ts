@@ -18,7 +18,9 @@ export function foldUnobserved(before: EnsembleView, after: EnsembleView, event:
   if (last?.untilMs !== null && losesSight(before, after, event)) {
     const lostMs = event.type === 'suspended' ? event.wallMs - event.forMs : event.times.sinceMs;
     const { epochSeenMs, servedMs, outage } = evidence;
-    const knownMs = Math.max(last?.untilMs ?? 0, epochSeenMs, servedMs, outage?.provenMs ?? 0);
+    // The last span ends in the future if the clock has been set back since.
+    const lastMs = (last?.untilMs ?? 0) > event.wallMs ? 0 : (last?.untilMs ?? 0);
+    const knownMs = Math.max(lastMs, epochSeenMs, servedMs, outage?.provenMs ?? 0);
     const span = {
       sinceMs: clamp(lostMs, knownMs, event.wallMs),
       untilMs: null,

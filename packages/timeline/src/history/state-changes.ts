@@ -76,7 +76,8 @@ export function foldChanges(before: EnsembleView, after: EnsembleView, event: Ti
   const listed = members.map(keyOf);
   const all = Object.entries({ ...after.changes, ...Object.fromEntries(lists) });
   const dropped = all.filter(([key]) => !listed.includes(key)).slice(0, -RETAINED_UNLISTED_MAX);
-  return { ...after, members, changes: Object.fromEntries(all.filter((each) => !dropped.includes(each))) };
+  const changes = Object.fromEntries(all.filter((each) => !dropped.includes(each)));
+  return { ...after, members, changes, watchedSinceMs: after.watchedSinceMs ?? event.wallMs };
 }
 
 function withState(
@@ -120,6 +121,9 @@ function withState(
     ...(member.thread === null ? withinFacts(time, state, { last, contact, others }) : time),
     dataSource: event.dataSource ?? 'status-poll',
     failure: member.failure,
+    ...(member.thread === null
+      ? { earliestMs: contact?.askedMs ?? event.times.earliestMs, seenMs: event.wallMs }
+      : {}),
   };
   if (last === undefined) return [change];
   if (last.mode === 'leader' && isBackFromHang(member, before, event)) {

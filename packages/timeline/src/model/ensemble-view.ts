@@ -15,6 +15,7 @@ import type {
 import type { Evidence } from './evidence.ts';
 import type { FailoverRecord, Suspension } from './failover.ts';
 import type { MonitorFigures } from './figures.ts';
+import type { Outage } from './outage.ts';
 import type { Seat } from './quorum.ts';
 import type { Round } from './round.ts';
 import type { StandingFault } from './standing-fault.ts';
@@ -162,6 +163,8 @@ export interface EnsembleView {
   readonly round?: Round;
   /** The latest changes of each member's state. Read them with `changesOf`. */
   readonly changes?: Readonly<Record<string, readonly StateChange[]>>;
+  /** When this run first knew the state of a member. */
+  readonly watchedSinceMs?: number;
   /** Absent for embedded members, and until the ensemble was seen to serve. */
   readonly evidence?: Evidence;
   /** The latest times in which the ensemble was not observed, oldest first; absent if there were none. */
@@ -176,7 +179,16 @@ export interface EnsembleView {
   readonly failovers: readonly FailoverRecord[];
   /** The highest id so far, which may be that of a withdrawn record. */
   readonly lastFailoverId?: number;
+  /** The latest outages, also of earlier runs, in the order of their creation. */
+  readonly outages?: readonly Outage[];
+  /** Number of outages that this run has recorded. */
+  readonly outageCount?: number;
+  /** The latest time at which the wall clock was set back, by the new clock. */
+  readonly clockChange?: { readonly byMs: number; readonly wallMs: number };
 }
+
+/** What earlier runs have recorded. A view begins with it. */
+export type EarlierRecords = Partial<Pick<EnsembleView, 'failovers' | 'lastFailoverId' | 'outages'>>;
 
 const OFF: DataSourceState = { name: 'off' };
 

@@ -196,6 +196,8 @@ export type EventBody =
    * still meanwhile, as in a suspended machine.
    */
   | { readonly type: 'suspended'; readonly forMs: number; readonly hasSlept: boolean }
+  /** The wall clock of the observing process was set back by `byMs` just before this event. */
+  | { readonly type: 'clockSetBack'; readonly byMs: number }
   /** The state of a data source changed, for the whole ensemble or for one member. */
   | {
       readonly type: 'dataSourceChanged';

@@ -4,6 +4,7 @@ import type { MemberState, StateReason } from './condition.ts';
 import type { DataSourceName, PeerState, VoteFacts } from './event.ts';
 import type { LaneFigures } from './figures.ts';
 import type { VoteDecision } from './vote-order.ts';
+import { PROMPT_MS } from './waiting-times.ts';
 
 /** Number of recorded elections that are kept. */
 export const FAILOVERS_KEPT = 20;
@@ -46,6 +47,11 @@ export interface AbsentVoter {
   readonly reason?: StateReason;
   /** Time since the start of the record; negative if the voter was already out. */
   readonly tMs: number;
+}
+
+/** Whether a voter was out before an outage, and not its cause. Polls date a failure less exactly than this. */
+export function wasAlreadyOut({ tMs }: Pick<AbsentVoter, 'tMs'>): boolean {
+  return tMs < -PROMPT_MS;
 }
 
 /** A time in which the observing process did not run. */

@@ -19,6 +19,9 @@ export type StateChange = PhasedState &
     /** The data source that observed the change. */
     readonly dataSource: DataSourceName;
     readonly failure: MemberFailure | null;
+    /** The change took place between these times: when the previous state was last asked for, and when this one was seen. */
+    readonly earliestMs?: number;
+    readonly seenMs?: number;
     /** Set if the member's port was found closed in this state. */
     readonly wasClosed?: true;
   };

@@ -19,7 +19,7 @@ function readUnitTests() {
   const ofPackages = ['apps', 'packages'].flatMap((top) =>
     readdirSync(join(root, top)).map((name) => `${top}/${name}/test`),
   );
-  return [...ofPackages, 'e2e/released'].flatMap(readTests);
+  return [...ofPackages, 'e2e/released', 'e2e/incidents'].flatMap(readTests);
 }
 
 /**

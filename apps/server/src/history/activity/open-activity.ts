@@ -27,7 +27,8 @@
 
 // The files in this directory, by purpose (start with the first file in each list):
 // - Storing events: event-log, compressed-list.
-// - Recording: watch-events (members, alerts), state-log, record-changes (applications), watch-changes and seen-changes
+// - Recording: ensemble-recorder (outages, elections), state-log, watch-events (alerts),
+//   record-changes (applications), watch-changes and seen-changes
 //   (the watch), ephemeral-owners, feed-index (the tap).
 // - Identifying authors: client-registry, audit-addresses, person-actions, find-action, first-writes.
 // - Answering queries: activity-reader, activity-sources, files-activity (for opened log files).
@@ -38,7 +39,7 @@
 //   group-changes, group-entry, session-end-entries.
 // - Shortening and expanding lists: join-entries, fold-groups, count-folds (estimates when writes are not observed).
 // - The latest events: latest-reader, recent-events, latest-events.
-// - The list of outages: outage-reader, not-serving-reader.
+// - The list of outages: outage-list.
 // - Helpers: chains, change-levels, count-changes.
 
 import { join } from 'node:path';
@@ -69,6 +70,7 @@ import { followAuditLogs } from './record/audit-addresses.ts';
 import { EphemeralOwnerLookup } from './record/ephemeral-owners.ts';
 import { feedIndex } from './record/feed-index.ts';
 import { ChangeRecorder } from './record/record-changes.ts';
+import { earlierRunsOf } from './record/state-log.ts';
 import { watchChanges } from './record/watch-changes.ts';
 import { type EventSources, watchEvents } from './record/watch-events.ts';
 import { ClientRegistry } from './store/client-registry.ts';
@@ -120,6 +122,7 @@ export async function openActivity(deps: ActivityDeps, log: EventLog, stack: Clo
   const earlier = (await readEarlierList(dir)).map(
     ({ id: _id, ...line }): LoggedEvent => ({ kind: 'highlight', ...line }),
   );
+  const earlierRuns = earlierRunsOf(log.events);
   const waitingJobs = new Set<string>();
   const reader = new ActivityReader({
     index,
@@ -138,7 +141,7 @@ export async function openActivity(deps: ActivityDeps, log: EventLog, stack: Clo
     unloggedRevision: () => seen.revision,
     openGap,
     wallMs,
-    past: () => pastOf(status.viewModel.current),
+    past: () => pastOf(status.viewModel.current, earlierRuns),
     watchesAll: () => status.viewModel.view().watchKind === 'recursive watch',
   });
   deps.masks.onChange(() => reader.forgetResults());

@@ -8,6 +8,8 @@ export type CountedNotice = Pick<NoticeView, 'facts' | 'atMs'> &
 /** Folds important events into lines: a repeated event is one line with a count. */
 export class NoticeList {
   readonly #lines = new Map<string, NoticeView>();
+  /** IDs of the lines that only `with` has returned. */
+  readonly #lentIds = new Map<string, number>();
   #lastId = 0;
   #latestMs = 0;
 
@@ -22,6 +24,19 @@ export class NoticeList {
     return this.#sorted();
   }
 
+  /** Returns the lines as they would be with further events, which can still be corrected and so are not added. */
+  with(events: readonly CountedNotice[]): readonly NoticeView[] {
+    const merged = new NoticeList([...this.all.toReversed(), ...events].sort((a, b) => a.atMs - b.atMs));
+    return merged.all.map((line) => ({ ...line, id: this.#idOf(keyOfNotice(line.facts)) }));
+  }
+
+  #idOf(key: string): number {
+    const id = this.#lines.get(key)?.id ?? this.#lentIds.get(key);
+    if (id !== undefined) return id;
+    this.#lentIds.set(key, ++this.#lastId);
+    return this.#lastId;
+  }
+
   add(facts: NoticeFacts, atMs: number, count = 1, firstAtMs = atMs): void {
     const key = keyOfNotice(facts);
     const last = this.#lines.get(key);
@@ -29,15 +44,14 @@ export class NoticeList {
       last !== undefined && atMs - last.atMs < NOTICES_KEPT_MS ? last : { count: 0, firstAtMs };
     if (facts.what === 'subtreeDeleted')
       for (const [other, line] of this.#lines) if (isPartOf(line.facts, facts)) this.#lines.delete(other);
-    if (facts.what === 'memberDown') this.#takeBack(facts.name, atMs, key);
     if (facts.what === 'elected') this.#lines.delete(keyOfNotice({ ...facts, name: '' }));
     const id = last?.id ?? ++this.#lastId;
     this.#latestMs = atMs;
-    // A correction of a fault, or the second step of a return, is no repeat.
+    // A correction of an election, or the second step of a return, is no repeat.
     const isSame =
       last?.facts.what === 'memberBack'
         ? last.facts.isNotServing === true
-        : facts.what === 'memberDown' && last?.atMs === atMs;
+        : facts.what === 'elected' && (facts.epoch !== null || last?.atMs === atMs);
     this.#lines.set(key, {
       id,
       atMs,
@@ -46,16 +60,6 @@ export class NoticeList {
       facts,
     });
     if (this.#lines.size > 2 * NOTICES_KEPT) this.#trim();
-  }
-
-  /** Takes a member's fault out of the line that told it in other words than those of `key`. */
-  #takeBack(name: string, atMs: number, key: string): void {
-    for (const [other, line] of this.#lines) {
-      if (other === key || line.atMs !== atMs || line.facts.what !== 'memberDown' || line.facts.name !== name)
-        continue;
-      if (line.count === 1) this.#lines.delete(other);
-      else this.#lines.set(other, { ...line, count: line.count - 1, atMs: line.firstAtMs });
-    }
   }
 
   #sorted(): NoticeView[] {
@@ -90,6 +94,7 @@ export function keyOfNotice(facts: NoticeFacts): string {
     case 'quorumLost':
     case 'quorumBack':
     case 'suspended':
+    case 'clockSetBack':
     case 'unobserved':
     case 'treeLost':
       return facts.what;

@@ -12,10 +12,11 @@ import type { DepartureOf } from '../../features/recipes/reign-end.ts';
 import { JsonFile } from '../../storage/files/json-file.ts';
 import { upgradeEventList } from '../../storage/upgrade/events.ts';
 import type { StreamHub } from '../../stream/hub.ts';
+import type { EnsembleRecorder } from '../activity/record/ensemble-recorder.ts';
 import type { EventLog } from '../activity/store/event-log.ts';
 import { LockNotices } from './lock-notices.ts';
-import type { MemberNotices } from './member-notices.ts';
 import { isNamedByData, NoticeList } from './notice-list.ts';
+import { outageNotices } from './outage-notices.ts';
 import { RecipeNotices } from './recipe-notices.ts';
 import { SubtreeNotices } from './subtree-notices.ts';
 
@@ -56,7 +57,7 @@ const schema = Type.Object({ events: Type.Array(storedNotice) });
 
 export interface NoticesDeps {
   readonly hub: StreamHub;
-  readonly members: MemberNotices;
+  readonly members: Pick<EnsembleRecorder, 'listen'>;
   readonly log: EventLog;
   /** Folder of the ensemble's state. */
   readonly dir: string;
@@ -67,7 +68,7 @@ export interface NoticesDeps {
 }
 
 /**
- * Records events of members and recipes in the event log, and sends those of the last week as the stream's `notices`.
+ * Records events of recipes in the event log, and sends all events of the last week as the stream's `notices`.
  */
 export class NoticeRecorder {
   readonly #deps: NoticesDeps;
@@ -76,18 +77,18 @@ export class NoticeRecorder {
   readonly #locks = new LockNotices();
   readonly #subtrees = new SubtreeNotices();
   readonly #watchedFromMs: number;
+  /** Outages until this time are in the list of an earlier release. */
+  readonly #listedMs: number;
   readonly #unfollow: readonly (() => void)[];
   readonly #checking: ReturnType<typeof setInterval>;
 
-  private constructor(deps: NoticesDeps, list: NoticeList) {
+  private constructor(deps: NoticesDeps, list: NoticeList, listedMs: number) {
+    this.#listedMs = listedMs;
     this.#deps = deps;
     this.#list = list;
     this.#watchedFromMs = deps.hub.nowMs;
     this.#unfollow = [
-      deps.members.listen((facts, atMs, failover) => {
-        deps.log.add({ kind: 'notice', facts, ...(failover === null ? {} : { failover }) }, atMs);
-        this.#show(facts, atMs);
-      }),
+      deps.members.listen((notice) => (notice ? this.#show(notice.facts, notice.atMs) : this.refresh())),
       deps.hub.follow((changes) => {
         for (const each of changes) {
           if (each.kind !== 'znode') continue;
@@ -114,10 +115,10 @@ export class NoticeRecorder {
     );
     // A later release may have logged events that this one cannot describe.
     const { all } = new NoticeList([...earlier.toReversed(), ...logged.filter(({ facts }) => facts)]);
-    deps.members.resume(logged.filter(({ kind, facts }) => kind === 'notice' && facts));
     return new NoticeRecorder(
       deps,
       new NoticeList(all.filter((line) => matchesSchema(noticeView, line)).reverse()),
+      listedMs,
     );
   }
 
@@ -129,7 +130,12 @@ export class NoticeRecorder {
 
   /** Sends the current list of events to the browsers. Called when a page starts to show the list. */
   refresh(): void {
-    const recent = this.#list.all.filter(({ atMs }) => this.#deps.hub.nowMs - atMs < NOTICES_KEPT_MS);
+    const isRecent = ({ atMs }: { readonly atMs: number }): boolean =>
+      this.#deps.hub.nowMs - atMs < NOTICES_KEPT_MS;
+    const outages = outageNotices(this.#deps.log.outages.values()).filter(
+      ({ atMs }) => atMs > this.#listedMs,
+    );
+    const recent = this.#list.with(outages.filter(isRecent)).filter(isRecent);
     const notices = recent.map((each) => this.#masked(each));
     this.#deps.hub.publish({ kind: 'notices', notices, watchedFromMs: this.#watchedFromMs });
   }

@@ -1,6 +1,7 @@
 import type { Identity } from '@vivarium/client';
 import type { Ask } from '@vivarium/observe';
 import { repeat } from '@vivarium/observe';
+import type { EarlierRecords } from '@vivarium/timeline';
 import type { StreamHub } from '../../stream/hub.ts';
 import { MASKS_NOTHING, type MaskPredicate } from '../../tree/masked-tree.ts';
 import { preferReplica } from '../../tree/replica-tree.ts';
@@ -43,6 +44,7 @@ export async function watchEnsemble(
   wallMs: () => number,
   ask?: Ask,
   isMasked: MaskPredicate = MASKS_NOTHING,
+  logged: EarlierRecords = {},
 ): Promise<EnsembleWatch> {
   const { pollIntervalMs, ensemble, embedded, readsAfter } = watched;
   const members = [...watched.members];
@@ -51,8 +53,9 @@ export async function watchEnsemble(
   const failovers = await FailoverLog.open(directory, wallMs);
   const unobserved = await UnobservedLog.open(directory);
   const proven = await openProvenMembers(watched, clients);
-  const viewModel = new EnsembleViewModel(watched, wallMs(), failovers.earlier, unobserved.earlier);
-  const observer = observeMembers(watched, members, clients, ask ?? clients.ask, failovers.earlier);
+  const earlier = failovers.restore(logged);
+  const viewModel = new EnsembleViewModel(watched, wallMs(), earlier, unobserved.earlier);
+  const observer = observeMembers(watched, members, clients, ask ?? clients.ask, earlier);
   const memberEvents = new MemberEventPublisher(hub);
   let identities: readonly Identity[] = [];
   const quorumObserver = new QuorumObserver(watched.quorumObserver ?? NOTHING_WANTED, {

@@ -6,12 +6,10 @@ import { DAY_MS } from '@vivarium/timeline';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { explainLosses } from '../../../src/features/recipes/reign-end.ts';
 import { EventLog } from '../../../src/history/activity/store/event-log.ts';
-import { MemberNotices } from '../../../src/history/notices/member-notices.ts';
 import { NoticeList } from '../../../src/history/notices/notice-list.ts';
 import { NoticeRecorder } from '../../../src/history/notices/notices.ts';
 import { RecipeNotices } from '../../../src/history/notices/recipe-notices.ts';
 import { SubtreeNotices } from '../../../src/history/notices/subtree-notices.ts';
-import { EnsembleViewModel } from '../../../src/source/ensemble/views/view-model.ts';
 import type { SessionEnds } from '../../../src/source/sessions/session-ends.ts';
 import { StreamHub } from '../../../src/stream/hub.ts';
 import { endsBench } from '../../source/ends-bench.ts';
@@ -131,9 +129,8 @@ describe('the list of important events', () => {
 
   /** Loads the notices (important events) from `dataDir` at the time `nowMs`, and collects what is sent to pages. */
   async function openIn(dataDir: string, nowMs: number) {
-    const viewModel = new EnsembleViewModel({ label: '', embedded: true, pollIntervalMs: 100 }, 0);
     const hub = new StreamHub(() => nowMs);
-    const members = new MemberNotices({ hub, viewModel });
+    const members = { listen: () => () => {} };
     const log = await EventLog.open(dataDir, () => nowMs);
     const notices = await NoticeRecorder.open({
       hub,

@@ -2,6 +2,7 @@ import { unknownMember } from '@vivarium/timeline';
 import { expect, it } from 'vitest';
 import type { LoggedEvent, LoggedFacts } from '../../../src/history/activity/store/event-log.ts';
 import { membersThen } from '../../../src/history/past/members-then.ts';
+import { upgradeOutages } from '../../../src/storage/upgrade/outages.ts';
 
 const event = (atMs: number, facts: LoggedFacts): LoggedEvent => ({ atMs, ...facts });
 const serves = (atMs: number, name: string, mode: 'leader' | 'follower' | 'observer'): LoggedEvent =>
@@ -26,7 +27,11 @@ const MEMBERS = [1, 2, 3].map((id) => ({
   role: id === 3 ? ('observer' as const) : ('voter' as const),
 }));
 const rolesAt = (epoch: number, timeMs: number | null, events = EVENTS) => {
-  const { leader, members } = membersThen({ zxid: epoch * 2 ** 32 + 7, timeMs }, events, MEMBERS);
+  const { leader, members } = membersThen(
+    { zxid: epoch * 2 ** 32 + 7, timeMs },
+    upgradeOutages(events as never[]),
+    MEMBERS,
+  );
   return [leader, ...members.map(({ role }) => role)];
 };
 

@@ -2,32 +2,32 @@ import {
   EMPTY_VIEW,
   type EnsembleView,
   type FailoverRecord,
-  type StateChange,
+  type Outage,
   unknownMember,
 } from '@vivarium/timeline';
 import { describe, expect, it } from 'vitest';
 import { STATUS } from '../../../../../packages/timeline/test/events.ts';
+import { outageOf } from '../../../../../packages/timeline/test/outage-records.ts';
 import { Watched } from '../../../../../packages/timeline/test/watched.ts';
 import { describeEnsembleAt, ensembleAt } from '../../../src/source/ensemble/past/ensemble-at.ts';
 import { pastOf } from '../../../src/source/ensemble/past/ensemble-past.ts';
 
 /** Returns an ensemble that has been watched since time 0. Times are in seconds. */
 function watched() {
-  const changes: StateChange[] = [];
+  const outages: Outage[] = [];
   const failovers: FailoverRecord[] = [];
   const members = [1, 2].map((id) => ({ ...unknownMember(id), name: `zk-${id}` }));
-  const view: EnsembleView = { ...EMPTY_VIEW, members, failovers, changes: { '#2': changes } };
-  const at = (second: number, state = 'serving', reason = 'answers', code = 'noAnswer'): void =>
-    void changes.push({
-      state,
-      reason,
-      sinceMs: 1_000 * second,
-      failure: { reason: { code } },
-    } as StateChange);
-  at(0);
+  const view: EnsembleView = { ...EMPTY_VIEW, members, failovers, outages, watchedSinceMs: 0 };
+  const out = (from: number, to: number | null, state: string, reason: string, code = 'noAnswer'): void =>
+    void outages.push(
+      outageOf('zk-2', 1_000 * from, to && 1_000 * to, {
+        condition: { state, reason },
+        reason: { code },
+      } as never),
+    );
   return {
     view,
-    at,
+    out,
     elect(from: number, to: number, more: object = {}) {
       const [startedMs, endedMs] = [1_000 * from, 1_000 * to];
       const usual = {
@@ -39,6 +39,8 @@ function watched() {
         fromLeader: 1,
         lanes: [] as unknown,
       };
+      if (more === NO_QUORUM)
+        outages.push(outageOf('', startedMs, endedMs, { kind: 'ensemble', isQuorumLost: true }));
       failovers.push({
         ...usual,
         startedMs,
@@ -84,6 +86,16 @@ describe('ZooKeeper before a change of an application', () => {
     ]);
   });
 
+  it('is known from before a restart of Vivarium, but not for the time in between', () => {
+    const view = { ...watched().view, watchedSinceMs: 300_000 };
+    const past = pastOf(view, { fromMs: 0, untilMs: 200_000, unobserved: [] });
+    expect([100_000, 310_000, 400_000].map((atMs) => ensembleAt(past, atMs).state)).toEqual([
+      'led',
+      'unobserved',
+      'led',
+    ]);
+  });
+
   it('had an election only within the timeout of the session', () => {
     const { elect, say } = watched();
     elect(100, 101, NO_QUORUM);
@@ -101,11 +113,8 @@ describe('ZooKeeper before a change of an application', () => {
   });
 
   it('had a pause if a member did not answer, or its leader stalled without an election', () => {
-    const { at, elect, say } = watched();
-    at(100, 'silent', 'noAnswer');
-    at(111);
-    at(199, 'silent', 'late');
-    at(200);
+    const { out, elect, say } = watched();
+    out(100, 111, 'silent', 'noAnswer');
     expect(say(111)).toBe('pause null: ZooKeeper member zk-2 did not respond for 11 s at that time.');
     expect(say(201)).toMatch(/^led/);
     elect(300, 312, { toEpoch: null, toLeader: 1 });
@@ -113,9 +122,8 @@ describe('ZooKeeper before a change of an application', () => {
   });
 
   it('was not observed if a member seemed to pause while no other answered', () => {
-    const { at, say } = watched();
-    at(100, 'unreachable', 'noWitness');
-    at(125);
+    const { out, say } = watched();
+    out(100, 125, 'unreachable', 'noWitness');
     expect(say(126)).toMatch(/^unobserved null/);
   });
 
@@ -135,8 +143,8 @@ describe('ZooKeeper before a change of an application', () => {
   });
 
   it('had a leader if the network did not lead to one follower', () => {
-    const { at, say } = watched();
-    at(100, 'silent', 'noAnswer', 'noConnection');
+    const { out, say } = watched();
+    out(100, null, 'silent', 'noAnswer', 'noConnection');
     expect(say(126)).toMatch(/^led null/);
   });
 

@@ -1,19 +1,16 @@
 import type { ZooKeeper } from '@vivarium/client';
 import { type Ask, EnsembleObserver, readConfiguration } from '@vivarium/observe';
-import { unknownMember } from '@vivarium/timeline';
 import fc from 'fast-check';
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { runs } from '../../../../../e2e/harness/runs.ts';
+import { THREE, Watched } from '../../../../../packages/timeline/test/watched.ts';
 import { statusReportOf } from '../../../src/health/report/status-report.ts';
-import { MemberNotices } from '../../../src/history/notices/member-notices.ts';
 import { EnsembleClients } from '../../../src/source/connection/ensemble-clients.ts';
 import { reporterTo } from '../../../src/source/ensemble/event-reporter.ts';
 import { MemberFinder } from '../../../src/source/ensemble/members/member-finder.ts';
 import { membersToPoll } from '../../../src/source/ensemble/members/members-to-poll.ts';
 import { MembershipTracker } from '../../../src/source/ensemble/members/membership.ts';
 import { ServerIds } from '../../../src/source/ensemble/members/server-ids.ts';
-import { EnsembleViewModel } from '../../../src/source/ensemble/views/view-model.ts';
-import { StreamHub } from '../../../src/stream/hub.ts';
 
 const SIDS = [1, 2, 3];
 const hostOf = (sid: number): string => `zk-${sid - 1}.members`;
@@ -122,19 +119,11 @@ it.each([
   expect(found.map(({ host }) => host)).toEqual(hosts);
 });
 
-it('reports the end of a pod that got its name together with a new list of members', async () => {
-  vi.useFakeTimers();
-  onTestFinished(() => void vi.useRealTimers());
-  const viewModel = new EnsembleViewModel({ label: '', embedded: false, pollIntervalMs: 100 }, 0);
-  const hub = new StreamHub(Date.now);
-  const told: string[] = [];
-  new MemberNotices({ hub, viewModel }).listen(({ what }) => told.push(what));
+it('records the end of a pod that got its name together with a new list of members', () => {
+  const watched = new Watched(THREE, [1, 2, 3]).says(1, 'leader').says(2, 'follower').says(3, 'follower');
   const name = hostOf(1);
-  viewModel.update({ ...viewModel.current, members: [{ ...unknownMember(1), name, mode: 'follower' }] });
-  hub.addEvent('memberUp', { member: name });
-  hub.renew();
-  await vi.advanceTimersByTimeAsync(1_000);
-  hub.addEvent('memberDown', { member: name, condition: { state: 'down', reason: 'closed', sinceMs: null } });
-  await vi.advanceTimersByTimeAsync(2_000);
-  expect(told).toEqual(['memberDown']);
+  watched.fold(2, { type: 'memberListed', name, address: 'zk2:2181' }).wait(1_000);
+  expect(watched.fails(2, 'refused').says(1, 'leader').view.outages).toMatchObject([
+    { member: name, end: null },
+  ]);
 });

@@ -24,7 +24,7 @@ async function run(...lists: UnobservedSpan[][]): Promise<UnobservedSpan[] | und
   const viewModel = new EnsembleViewModel(
     { label: '', embedded: false, pollIntervalMs: 100 },
     0,
-    [],
+    {},
     log.earlier,
   );
   for (const unobserved of lists)

@@ -81,17 +81,27 @@ function downtimeText(summary: FailoverSummary, { ensemble: { standing }, t, tFa
 }
 
 function outageRow(outage: MemberOutage, { t, tFailover }: Context): ElectionRow {
-  const { name, sinceMs, condition, awayMs, wasOutAtStart } = outage;
+  const {
+    id: key,
+    name,
+    sinceMs,
+    startBoundsMs,
+    isStartUnobserved,
+    condition,
+    awayMs,
+    wasOutAtStart,
+  } = outage;
   if (wasOutAtStart)
     return {
-      key: `outage ${name} ${sinceMs}`,
+      key,
       sinceMs,
       text: tFailover('outAtStart', { name }),
-      detail: tFailover('absence.atLeast', { took: formatElapsed(awayMs ?? 0, t) }),
+      detail: awayMs === null ? '' : tFailover('absence.atLeast', { took: formatElapsed(awayMs, t) }),
     };
   return {
-    key: `outage ${name} ${sinceMs}`,
-    sinceMs,
+    key,
+    sinceMs: isStartUnobserved ? startBoundsMs.min : sinceMs,
+    latestMs: isStartUnobserved ? startBoundsMs.max : undefined,
     text: t(`members.became.${stateName(condition ?? { state: 'silent' })}`, { names: name, n: 1 }),
     detail: awayMs === null ? '' : tFailover('absence', { took: formatElapsed(awayMs, t) }),
   };

@@ -207,6 +207,7 @@ export function eventLine({ facts, job, writes }: EventEntry, texts: EntryTexts)
   });
   const after = (took: string): string => {
     if ('isUnobserved' in facts) return at('event.orEarlier');
+    if ('isUnmeasured' in facts) return '';
     return at('event.away', { took: 'wasOutAtStart' in facts ? t('failover.gap.atLeast', { took }) : took });
   };
   switch (facts.what) {
@@ -228,12 +229,12 @@ export function eventLine({ facts, job, writes }: EventEntry, texts: EntryTexts)
     case 'memberDown': {
       const { name, awayMs } = facts;
       const back = awayMs === undefined ? [] : [at('event.backAfter', { took: formatElapsed(awayMs, t) })];
-      // Events of earlier releases say only whether the member may have served.
+      const between = facts.startBoundsMs && t('failover.between', boundTimes(facts.startBoundsMs));
       const state = stateName(facts.condition ?? { state: facts.isUnobserved ? 'unreachable' : 'silent' });
       return memberLine(
         t(`members.became.${state}`, { names: '\0', n: name.split(', ').length }),
         name,
-        [facts.reason && explain(facts.reason), ...back].filter(Boolean).join(' · '),
+        [facts.reason && explain(facts.reason), between, ...back].filter(Boolean).join(' · '),
       );
     }
     case 'memberBack':
@@ -262,6 +263,8 @@ export function eventLine({ facts, job, writes }: EventEntry, texts: EntryTexts)
       const detail = t(facts.hasSlept ? 'suspended.slept' : 'suspended.stopped');
       return plainLine(text, detail);
     }
+    case 'clockSetBack':
+      return plainLine(at('event.clockSetBack', { took: formatElapsed(facts.byMs, t) }), '');
     case 'unobserved': {
       const text = t('unobserved.for', { took: formatElapsed(facts.forMs, t) });
       const detail = t(facts.hadWrites ? 'unobserved.written' : 'unobserved.calm');

@@ -1,5 +1,5 @@
 import type { EnsembleView, FailoverSummary } from '@vivarium/contract';
-import { isElection, stateName } from '@vivarium/timeline';
+import { isElection, PROMPT_MS, stateName, wasAlreadyOut } from '@vivarium/timeline';
 import { formatElapsed } from '../i18n/format.ts';
 import type { Translate } from '../i18n/language.ts';
 import { shortNameIn } from '../short-names.ts';
@@ -8,8 +8,6 @@ import { estimateText } from './outage-text.ts';
 
 type AbsentMembers = NonNullable<FailoverSummary['cause']['absent']>;
 
-/** A voter that left this long before an outage was already out, ms. Polls date a failure less exactly. */
-const ALREADY_MS = 2_000;
 const STATES = ['down', 'silent', 'paused', 'notServing'] as const;
 
 /** Names the members as they were recorded, because ids change when Vivarium finds further members. */
@@ -47,7 +45,7 @@ export function faultText(summary: FailoverSummary, nameOf: NameOf, t: Translate
     });
   const join = (some: string[]): string => some.join(t('between.clauses'));
   if (kind === 'beforeStart') {
-    const first = absent.filter(({ tMs }) => tMs <= ALREADY_MS);
+    const first = absent.filter(({ tMs }) => tMs <= PROMPT_MS);
     const later = absent.filter((each) => !first.includes(each));
     const began = t('cause.beforeStart', { what: join(clauses(first, 'were')) });
     return later.length === 0 ? began : t('cause.later', { began, what: join(clauses(later, 'became')) });
@@ -61,7 +59,7 @@ export function faultText(summary: FailoverSummary, nameOf: NameOf, t: Translate
   const isReported =
     kind === 'quorumLost' || (kind === 'leaderLost' && absent.some((each) => each.member === member));
   const others = absent.filter((each) => isReported || each.member !== member);
-  const wereOut = others.filter((each) => each.tMs < -ALREADY_MS && each.member !== member);
+  const wereOut = others.filter((each) => wasAlreadyOut(each) && each.member !== member);
   const first = isReported ? [] : [actionText(summary, kind, nameOf, t)];
   const events = [
     ...first,

@@ -71,7 +71,17 @@ it('lists the outages that a record does not name as its cause', () => {
     members: [1, 2, 3].map((id) => ({ id, name: `zk${id}` })),
     cause: { kind: 'leaderLost', member: 3, text: '', absent: [{ member: 1, state: 'down', tMs: -60_000 }] },
   };
-  const outage = (name: string, tMs: number, forMs: number): MemberOutage => ({
+  const outage = (
+    name: string,
+    tMs: number,
+    forMs: number,
+    electionId: number | null = null,
+  ): MemberOutage => ({
+    id: `${name} ${tMs}`,
+    revision: 1,
+    startBoundsMs: { min: startedAtMs + tMs, max: startedAtMs + tMs },
+    endBoundsMs: null,
+    electionId,
     name,
     sinceMs: startedAtMs + tMs,
     untilMs: startedAtMs + tMs + forMs,
@@ -82,7 +92,7 @@ it('lists the outages that a record does not name as its cause', () => {
     outage('zk1', -60_000, 70_000),
     outage('zk3', 20_000, 9_000),
   ];
-  const members = others.toSpliced(2, 0, outage('zk3', -200, 9_000));
+  const members = others.toSpliced(2, 0, outage('zk3', -200, 9_000, record.id));
   const listed = otherOutages({ members, missedElections: [] }, { failovers: [record] });
   expect(listed.members).toEqual(others);
   expect(laterOutageMs(record, listed)).toBe(startedAtMs + 20_000);

@@ -1,8 +1,9 @@
+import { isOutageOf, outageState } from '@vivarium/timeline';
 import { rateOf } from '../../../source/server-logs/recurrence.ts';
 import { LAST_ERRORS } from '../../engine/diagnostic-command.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutMember } from '../../engine/subjects.ts';
-import { memberStops } from '../../facts/member-stops.ts';
+import { outages } from '../../facts/outages.ts';
 import { serverLogs } from '../../facts/server-logs.ts';
 import { status } from '../../facts/status.ts';
 import { localize } from './localize.ts';
@@ -20,7 +21,7 @@ export const restarts = defineRule({
   limit: 4,
   command: LAST_ERRORS,
   needs: { status, serverLogs },
-  uses: { memberStops },
+  uses: { outages },
   check(facts, context) {
     const { limit } = context;
     const recurrence = { least: limit, resolveAfterMs: RESOLVE_AFTER_MS };
@@ -33,7 +34,12 @@ export const restarts = defineRule({
       },
     );
     const observed = facts.status.members.flatMap((member): FindingDraft[] => {
-      const stops = (facts.memberStops?.get(member.id) ?? []).map((at) => ({ at, count: 1 }));
+      const stops = (facts.outages ?? [])
+        .filter((each) => isOutageOf(each, member) && outageState(each) === 'down' && !each.wasOutAtStart)
+        .map(({ start }) => ({ at: start.atMs, count: 1 }))
+        // An earlier run may have had a clock that was ahead.
+        .filter(({ at }) => at <= context.nowMs)
+        .sort((a, b) => a.at - b.at);
       const rate = stops.length === 0 ? null : rateOf(stops, context.nowMs, recurrence);
       if (rate === null || logged.some(({ subject }) => subject.member === member.id)) return [];
       const texts = localize((t) => ({

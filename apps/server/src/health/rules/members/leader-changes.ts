@@ -3,6 +3,7 @@ import { isAnswering, isElection, seenCause, stateName } from '@vivarium/timelin
 import { LAST_ERRORS } from '../../engine/diagnostic-command.ts';
 import { defineRule } from '../../engine/rule.ts';
 import { aboutEnsemble } from '../../engine/subjects.ts';
+import { outages } from '../../facts/outages.ts';
 import { status, unansweredGaps } from '../../facts/status.ts';
 import type { CauseCount } from './en.ts';
 import { localize } from './localize.ts';
@@ -20,17 +21,24 @@ export const leaderChanges = defineRule({
   alert: { forMs: 0, resolveAfterMs: 60_000 },
   command: LAST_ERRORS,
   needs: { status },
-  check({ status: { members, failovers } }, context) {
+  uses: { outages },
+  check({ status: { members, failovers }, outages: recorded = [] }, context) {
     const { limit, startedMs } = context;
-    const changes = failovers.filter((each) => {
-      const hasResult = each.toLeader !== null || each.toEpoch !== null;
-      return (
+    const listed = failovers.filter(
+      (each) =>
         each.cause.kind !== 'started' &&
-        hasResult &&
-        isElection(each) &&
-        context.isBefore(each.startedAtMs + WINDOW_MS)
-      );
-    });
+        (each.toLeader !== null || each.toEpoch !== null) &&
+        isElection(each),
+    );
+    // Only the latest elections keep their full record.
+    const older = recorded.flatMap(({ electionId, electionCause: cause, start }) =>
+      cause === undefined || failovers.some(({ id }) => id === electionId)
+        ? []
+        : { cause, startedAtMs: start.atMs },
+    );
+    const changes = [...older, ...listed].filter(({ startedAtMs }) =>
+      context.isBefore(startedAtMs + WINDOW_MS),
+    );
     // Ignore actions taken through Vivarium, because they do not show that the ensemble is unstable.
     const causes = changes.map(({ cause }) => seenCause(cause)).filter((cause) => cause !== 'deliberate');
     const counts = [...new Set(causes)].map(

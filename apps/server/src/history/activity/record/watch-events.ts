@@ -6,7 +6,6 @@ import type { Status, Transactions } from '../../../source/source.ts';
 import type { StreamHub } from '../../../stream/hub.ts';
 import type { ClientRegistry } from '../store/client-registry.ts';
 import type { EventLog } from '../store/event-log.ts';
-import { StateLog } from './state-log.ts';
 
 /**
  * Minimum time between two zxid entries in the event log, ms. They are written only if the dashboard does not receive
@@ -26,7 +25,7 @@ export interface EventSources {
 }
 
 /**
- * Records leaders, alerts and client addresses in the event log. If the dashboard does not receive transactions from the
+ * Records alerts and client addresses in the event log. If the dashboard does not receive transactions from the
  * leader (the observer tap is off), it also records the newest zxid periodically.
  *
  * @returns a function that stops recording
@@ -41,25 +40,9 @@ export function watchEvents(
     if (session !== null) clients.isOwn(BigInt(session));
   };
   noteOwn(viewModel.view().client.session);
-  const epochs = new Set(log.events.map((event) => (event.kind === 'leader' ? event.epoch : null)));
-  const noteLeader = (): void => {
-    const { verdict, members: all } = viewModel.current;
-    const leader = verdict.kind === 'led' ? all.find(({ id }) => id === verdict.leader) : undefined;
-    if (leader === undefined || leader.epoch === null || epochs.has(leader.epoch)) return;
-    epochs.add(leader.epoch);
-    log.add({ kind: 'leader', name: leader.name, epoch: leader.epoch });
-  };
-  noteLeader();
-  const states = new StateLog(log);
-  states.update(viewModel.current);
   const ends = [
-    () => states.close(),
     hub.follow((changes) => {
-      states.update(viewModel.current);
-      for (const change of changes) {
-        if (change.kind === 'client') noteOwn(change.client.session);
-        if (change.kind === 'standing' || change.kind === 'member') noteLeader();
-      }
+      for (const change of changes) if (change.kind === 'client') noteOwn(change.client.session);
     }),
     status.subscribe((event) => {
       if (event.type === 'sessionOpened') clients.note(BigInt(event.session), event.address);

@@ -11,7 +11,9 @@ import { nullIf } from '@vivarium/platform';
 import {
   currentSessionEnds,
   DAY_MS,
+  type EarlierRecords,
   type ExpiryCount,
+  type Outage,
   type SessionEnd,
   type StateChange,
 } from '@vivarium/timeline';
@@ -21,6 +23,7 @@ import type { KnownClient } from '../../../features/applications/tracker/known-c
 import type { EnsembleAt } from '../../../source/ensemble/past/ensemble-at.ts';
 import { JsonLines } from '../../../storage/files/json-lines.ts';
 import { upgradeEvent } from '../../../storage/upgrade/events.ts';
+import { upgradeOutages } from '../../../storage/upgrade/outages.ts';
 import { type CountedNotice, NoticeList } from '../../notices/notice-list.ts';
 import { CompressedList } from './compressed-list.ts';
 
@@ -29,6 +32,10 @@ const MIB = 1024 * 1024;
 const BYTES_MAX = 12 * MIB;
 /** Time for which new lines are buffered before they are written to the file, ms. */
 const WRITE_MS = 500;
+/** Time after which a failed write is repeated, ms. */
+const RETRY_MS = 2_000;
+/** Number of lines that wait for space on the disk. */
+const UNWRITTEN_MAX = 5_000;
 
 /** A change of an application. Earlier releases skip such a line, as they do any unknown `kind`. */
 export interface LoggedChange
@@ -62,8 +69,17 @@ export type LoggedFacts =
   | { readonly kind: 'stopped' }
   /** Watched changes up to this time have been dropped from the log. */
   | { readonly kind: 'dropped' }
-  /** An event about an ensemble member. `failover` is the id of the related election record. */
-  | { readonly kind: 'notice'; readonly facts: NoticeFacts; readonly failover?: number }
+  /** A revision of an outage record, at the time at which it was made. Read the latest ones from `outages`. */
+  | { readonly kind: 'outage'; readonly outage: Outage }
+  /** An event of the ensemble other than an outage. That of an election is logged again when its record is corrected. */
+  | {
+      readonly kind: 'notice';
+      readonly facts: NoticeFacts;
+      /** The ID of the election's record. */
+      readonly failover?: number;
+      /** In a correction: the time of the first line about that election. */
+      readonly firstLoggedMs?: number;
+    }
   /** A change of a recipe, a deleted subtree, or an action of a user, for which lists use the audit record. */
   | ({ readonly kind: 'highlight' } & Omit<CountedNotice, 'atMs'>)
   /** The first leader seen in an epoch. Logged even if the election itself was not observed. */
@@ -91,6 +107,7 @@ export type LoggedFacts =
   | { readonly kind: 'zxid'; readonly zxid: number };
 
 export type LoggedEvent = LoggedFacts & { readonly atMs: number };
+type StoredEvent = LoggedEvent & Parameters<typeof upgradeOutages>[0][number];
 const schema = Type.Unsafe<LoggedEvent>(Type.Object({ atMs: Type.Number(), kind: Type.String() }));
 
 /** Stores the events of one ensemble as JSON lines. When the file reaches its size limit, old lines are dropped. */
@@ -105,8 +122,9 @@ export class EventLog {
   #events: CompressedList<LoggedEvent>;
   /** Size of `#events` as lines. It has its own count, because the file does not grow while writes fail. */
   #bytes: number;
+  #outages: Map<string, Outage>;
   #pending: LoggedEvent[] = [];
-  /** The line that tells a later run which changes could not be written. */
+  /** The lines that a failed write has left: the records of incidents, and a mark for the changes that are lost. */
   #unwritten: LoggedEvent[] = [];
   #timer: ReturnType<typeof setTimeout> | undefined;
   #writing: Promise<void> = Promise.resolve();
@@ -114,10 +132,11 @@ export class EventLog {
   private constructor(file: JsonLines<typeof schema>, stored: readonly LoggedEvent[], wallMs: () => number) {
     this.#file = file;
     this.#wallMs = wallMs;
-    this.#events = new CompressedList(this.#recent(stored), wallMs);
+    const events = this.#recent(upgradeOutages(stored as StoredEvent[]));
+    this.#events = new CompressedList(events, wallMs);
+    this.#outages = latestRevisions(events);
     this.#bytes = file.bytes;
-    this.lastStoredMs =
-      stored.length === 0 ? null : stored.reduce((last, { atMs }) => Math.max(last, atMs), 0);
+    this.lastStoredMs = stored.length === 0 ? null : stored.reduce(laterTimeOf, 0);
   }
 
   static async open(directory: string, wallMs: () => number): Promise<EventLog> {
@@ -135,39 +154,63 @@ export class EventLog {
     return this.#events.all;
   }
 
+  /** The latest revision of each outage by its ID, in the order in which they were recorded. */
+  get outages(): ReadonlyMap<string, Outage> {
+    return this.#outages;
+  }
+
+  /** Returns the outages, and the highest ID of an election that the log refers to. */
+  earlierRecords(): EarlierRecords {
+    const outages = [...this.#outages.values()];
+    const ids = [
+      ...outages.map(({ electionId }) => electionId ?? 0),
+      ...this.events.flatMap((event) => ('failover' in event ? (event.failover ?? []) : [])),
+    ];
+    return { outages, lastFailoverId: ids.reduce((last, id) => Math.max(last, id), 0) };
+  }
+
   add(facts: LoggedFacts, atMs = this.#wallMs()): void {
     const event = { atMs, ...facts };
+    if (facts.kind === 'outage') this.#outages.set(facts.outage.id, facts.outage);
     this.#events.push(event);
     this.#pending.push(event);
     this.#timer ??= setTimeout(() => this.#write(), WRITE_MS);
   }
 
   async close(): Promise<void> {
+    await this.#writing;
     this.#write();
     await this.#writing;
+    clearTimeout(this.#timer);
   }
 
   #write(): void {
     clearTimeout(this.#timer);
     this.#timer = undefined;
     const events = this.#pending.splice(0);
-    if (events.length === 0) return;
+    if (events.length === 0 && this.#unwritten.length === 0) return;
     this.#bytes += bytesOf(events);
     if (this.#bytes > BYTES_MAX) {
       const { all } = this.#events;
       const retained = this.#recent(withinLimits(all));
       const lines = [...retained, ...markOfDropped(all, retained)];
       this.#events = new CompressedList(lines, this.#wallMs);
+      this.#outages = latestRevisions(lines);
       this.#bytes = bytesOf(lines);
       this.compactions += 1;
     }
-    // If a write fails, the file reports that, and the events are only in memory.
-    this.#writing = this.#writing.then(() => this.#append(events)).catch(() => undefined);
+    // If a write fails, the file reports that.
+    this.#writing = this.#writing
+      .then(() => this.#append(events))
+      .catch(() => {
+        this.#timer ??= setTimeout(() => this.#write(), RETRY_MS).unref();
+      });
   }
 
   async #append(events: readonly LoggedEvent[]): Promise<void> {
-    const lines = [...events, ...this.#unwritten];
-    this.#unwritten = markOfDropped(lines, []);
+    const lines = [...this.#unwritten, ...events];
+    const kept = lines.filter(({ kind }) => kind !== 'znode' && kind !== 'dropped').slice(-UNWRITTEN_MAX);
+    this.#unwritten = [...kept, ...markOfDropped(lines, kept)];
     await this.#file.append(lines);
     this.#unwritten = [];
     if (this.#file.bytes <= BYTES_MAX) return;
@@ -181,6 +224,20 @@ export class EventLog {
     const fromMs = this.#wallMs() - AGE_MAX_MS;
     return events.filter(({ atMs }) => atMs >= fromMs);
   }
+}
+
+/** Lines are not in the order of their times, and those from before the clock was set back have later ones. */
+function laterTimeOf(lastMs: number, event: LoggedEvent): number {
+  const isSetBack = event.kind === 'notice' && event.facts?.what === 'clockSetBack';
+  return isSetBack ? event.atMs : Math.max(lastMs, event.atMs);
+}
+
+function latestRevisions(events: readonly LoggedEvent[]): Map<string, Outage> {
+  const outages = new Map<string, Outage>();
+  // A later release may have logged an outage in another form.
+  for (const event of events)
+    if (event.kind === 'outage' && event.outage?.start) outages.set(event.outage.id, event.outage);
+  return outages;
 }
 
 function bytesOf(events: readonly LoggedEvent[]): number {
@@ -204,10 +261,11 @@ function markOfDropped(events: readonly LoggedEvent[], retained: readonly Logged
  */
 function withinLimits(events: readonly LoggedEvent[]): LoggedEvent[] {
   const left = {
-    addresses: 2 * MIB,
+    addresses: 1.5 * MIB,
     roles: MIB,
     changes: 2 * MIB,
     members: MIB / 2,
+    outages: MIB / 2,
     states: MIB / 2,
     others: MIB / 2,
     expiries: MIB,
@@ -217,7 +275,9 @@ function withinLimits(events: readonly LoggedEvent[]): LoggedEvent[] {
     routine: MIB,
   };
   const currentEnds = new Set(currentSessionEnds(events.filter((event) => event.kind === 'sessionEnd')));
+  const outages = latestRevisions(events);
   const newest = events.toReversed().filter((event) => {
+    if (event.kind === 'outage' && outages.get(event.outage?.id) !== event.outage) return false;
     if (event.kind === 'highlight' || event.kind === 'dropped') return false;
     if (event.kind === 'sessionEnd' && !currentEnds.has(event)) return false;
     const share = shareOf(event);
@@ -236,6 +296,7 @@ function shareOf(
   | 'roles'
   | 'changes'
   | 'members'
+  | 'outages'
   | 'states'
   | 'others'
   | 'expiries'
@@ -244,6 +305,7 @@ function shareOf(
   if (event.kind === 'znode')
     return event.level === 'important' || event.level === 'notable' ? event.level : 'routine';
   if (['notice', 'leader', 'watching', 'stopped'].includes(event.kind)) return 'members';
+  if (event.kind === 'outage') return 'outages';
   if (event.kind === 'state' || event.kind === 'statesEnd') return 'states';
   if (event.kind === 'expiries') return 'expiries';
   if (event.kind === 'sessionEnd') return event.how === 'expired' ? 'expiries' : 'sessions';

@@ -1,15 +1,11 @@
 import type { FailoverSummary } from '@vivarium/contract';
 import {
-  CHANGES_KEPT,
-  changesOf,
   type EnsembleView,
   FAILOVERS_KEPT,
-  type FailoverRecord,
-  type MemberView,
-  PAUSE_MS,
+  OUTAGES_KEPT,
+  type Outage,
+  outageState,
   SPANS_KEPT,
-  type StateChange,
-  stateName,
 } from '@vivarium/timeline';
 import { failoverSummaryOf } from '../views/failover-views.ts';
 
@@ -23,7 +19,14 @@ export interface DisruptedPeriod {
   readonly toMs: number | null;
 }
 
-/** What was seen of an ensemble since this process began to watch it. */
+/** From when to when earlier runs watched the ensemble, and the breaks in that. */
+export interface EarlierRuns {
+  readonly fromMs: number;
+  readonly untilMs: number;
+  readonly unobserved: readonly { readonly sinceMs: number; readonly untilMs: number }[];
+}
+
+/** What was seen of an ensemble. */
 export interface EnsemblePast {
   /** Nothing is known about earlier times. */
   readonly fromMs: number;
@@ -31,27 +34,28 @@ export interface EnsemblePast {
   readonly elections: readonly FailoverSummary[];
 }
 
-/** Reads the outages and pauses of an ensemble from its records and its members' changes of state. */
-export function pastOf(view: EnsembleView): EnsemblePast {
-  const { members, failovers, unobserved = [], suspension, verdict } = view;
-  const lists = members.map(({ id }) => changesOf(view, id));
-  const firstMs = Math.min(...lists.map((changes) => changes[0]?.sinceMs ?? Number.POSITIVE_INFINITY));
+/** Selects the outages that can end sessions, and the times in which they could not have been seen. */
+export function pastOf(view: EnsembleView, earlier?: EarlierRuns): EnsemblePast {
+  const { members, failovers, outages = [], unobserved = [], suspension, verdict } = view;
+  const firstMs = view.watchedSinceMs ?? Number.POSITIVE_INFINITY;
   // A list that is full has dropped what came before it.
   const fromMs = Math.max(
-    firstMs,
-    ...lists.map((changes) => changes.at(-CHANGES_KEPT)?.sinceMs ?? 0),
+    earlier?.fromMs ?? firstMs,
+    outages.at(-OUTAGES_KEPT)?.start.atMs ?? 0,
     failovers.at(-FAILOVERS_KEPT)?.startedMs ?? 0,
     unobserved.at(-SPANS_KEPT)?.sinceMs ?? 0,
   );
   const unseen = [
+    ...(earlier
+      ? [...earlier.unobserved, { sinceMs: earlier.untilMs, untilMs: view.watchedSinceMs ?? null }]
+      : []),
     ...unobserved,
     ...(suspension ? [{ sinceMs: suspension.sinceMs, untilMs: suspension.sinceMs + suspension.forMs }] : []),
     // Servers that are no ensemble have no common state.
     ...(verdict.kind === 'split' ? [{ sinceMs: firstMs, untilMs: null }] : []),
   ];
   const spells = [
-    ...failovers.flatMap(lostQuorumOf),
-    ...members.flatMap((member) => spellsOf(member, view)),
+    ...outages.flatMap((outage) => spellOf(outage, members.length === 1)),
     ...unwitnessedSpells(view),
     ...unseen.map(
       ({ sinceMs, untilMs }): DisruptedPeriod => ({
@@ -65,11 +69,6 @@ export function pastOf(view: EnsembleView): EnsemblePast {
   return { fromMs, spells, elections: failovers.map(failoverSummaryOf) };
 }
 
-function lostQuorumOf({ cause, gapSinceMs: fromMs, gapMs, endedMs }: FailoverRecord): DisruptedPeriod[] {
-  if (fromMs === null || cause.kind === 'silent' || cause.members === undefined) return [];
-  return [{ kind: 'noQuorum', member: null, fromMs, toMs: gapMs === null ? endedMs : fromMs + gapMs }];
-}
-
 /** A single server has no witness, so a short silence does not change its state. */
 function unwitnessedSpells({ members: [only, other], round }: EnsembleView): DisruptedPeriod[] {
   if (only === undefined || other !== undefined) return [];
@@ -80,20 +79,18 @@ function unwitnessedSpells({ members: [only, other], round }: EnsembleView): Dis
   return spells;
 }
 
-function spellsOf({ id, name: member }: MemberView, view: EnsembleView): DisruptedPeriod[] {
-  return changesOf(view, id).flatMap((change, index, changes): DisruptedPeriod[] => {
-    const kind = kindOf(change, view.members.length === 1);
-    const [fromMs, toMs] = [change.sinceMs, changes[index + 1]?.sinceMs ?? null];
-    return kind === null || (toMs !== null && toMs - fromMs < PAUSE_MS)
-      ? []
-      : [{ kind, member, fromMs, toMs }];
-  });
+function spellOf(outage: Outage, isAlone: boolean): DisruptedPeriod[] {
+  const { member, start, end, respondedMs } = outage;
+  const kind = kindOf(outage, isAlone);
+  const toMs = (kind === 'pause' ? respondedMs : undefined) ?? end?.atMs ?? null;
+  return kind === null ? [] : [{ kind, member: member === '' ? null : member, fromMs: start.atMs, toMs }];
 }
 
-function kindOf(change: StateChange, isAlone: boolean): DisruptedPeriod['kind'] | null {
-  const name = stateName(change);
+function kindOf(outage: Outage, isAlone: boolean): DisruptedPeriod['kind'] | null {
+  if (outage.kind !== 'member') return outage.isQuorumLost ? 'noQuorum' : null;
+  const state = outageState(outage);
   // A paused process still accepts connections, and so holds its clients. Those of a host that is gone move on.
-  const isHung = name === 'silent' && (change.failure?.reason.code ?? 'noAnswer') === 'noAnswer';
-  if (isHung || name === 'paused') return 'pause';
-  return change.reason === 'noWitness' || (isAlone && change.phase !== 'broadcast') ? 'unobserved' : null;
+  const isHung = state === 'silent' && (outage.reason?.code ?? 'noAnswer') === 'noAnswer';
+  if (isHung || state === 'paused') return 'pause';
+  return outage.condition?.reason === 'noWitness' || isAlone ? 'unobserved' : null;
 }

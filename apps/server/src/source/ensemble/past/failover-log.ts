@@ -1,12 +1,18 @@
 import { join } from 'node:path';
 import { nullIf } from '@vivarium/platform';
-import { type EnsembleView, FAILOVERS_KEPT, type FailoverRecord } from '@vivarium/timeline';
+import {
+  type EarlierRecords,
+  type EnsembleView,
+  FAILOVERS_KEPT,
+  type FailoverRecord,
+  restoreOutages,
+} from '@vivarium/timeline';
 import Type from 'typebox';
 import { StoredFileError } from '../../../base/faults.ts';
 import { JsonLines } from '../../../storage/files/json-lines.ts';
 import { upgradeElection } from '../../../storage/upgrade/elections.ts';
 
-/** Time to wait for late events of an election after it has ended, ms. */
+/** Time in which corrections of a stored record are collected, and after which a failed write is repeated, ms. */
 const SETTLE_MS = 2_000;
 
 const list = Type.Array(Type.Unknown());
@@ -50,12 +56,23 @@ export class FailoverLog {
     return new FailoverLog(file, stored, wallMs);
   }
 
+  /** Returns the records with which a view begins. `logged` may refer to elections whose records were lost. */
+  restore({ outages = [], lastFailoverId = 0 }: EarlierRecords): EarlierRecords {
+    return {
+      failovers: this.earlier,
+      outages: restoreOutages(outages, this.earlier),
+      lastFailoverId: Math.max(lastFailoverId, this.#lastId),
+    };
+  }
+
   /** Call after each event with the current view, so that finished elections get stored. */
   update({ failovers }: EnsembleView): void {
     if (this.#file === null || failovers === this.#records) return;
     this.#records = failovers;
-    if (failovers.some((record) => this.#isNew(record)))
-      this.#timer ??= setTimeout(() => this.#write(), SETTLE_MS);
+    const changed = failovers.filter((record) => this.#isNew(record));
+    // The event log refers to a record as soon as it has ended.
+    if (changed.some(({ id }) => id > this.#lastId)) this.#write();
+    else if (changed.length > 0) this.#writeLater();
   }
 
   /** Writes the pending records, including that of a running election if it already has a leader. */
@@ -64,15 +81,22 @@ export class FailoverLog {
     this.#records = this.#records.map((record) =>
       record.state === 'running' && record.toEpoch !== null ? { ...record, state: 'ended', endedMs } : record,
     );
+    // A write that is under way may still fail.
+    await this.#file?.settled();
     this.#write();
     await this.#file?.settled();
+    clearTimeout(this.#timer);
+  }
+
+  #writeLater(): void {
+    this.#timer ??= setTimeout(() => this.#write(), SETTLE_MS).unref();
   }
 
   #isNew(record: FailoverRecord): boolean {
     return record.state === 'ended' && record.isKept !== true && !this.#written.has(record);
   }
 
-  /** If a write fails, the file reports that, and the records stay in memory until this process exits. */
+  /** If a write fails, the file reports that, and the records are written again until there is space. */
   #write(): void {
     clearTimeout(this.#timer);
     this.#timer = undefined;
@@ -82,7 +106,10 @@ export class FailoverLog {
     this.#lastId = added.at(-1)?.id ?? this.#lastId;
     this.#count += added.length;
     for (const record of ended) this.#written.add(record);
-    void this.#file.append(ended.map((record) => ({ record })));
+    this.#file.append(ended.map((record) => ({ record }))).catch(() => {
+      for (const record of ended) this.#written.delete(record);
+      this.#writeLater();
+    });
     if (added.length === ended.length && this.#count <= 2 * FAILOVERS_KEPT) return;
     this.#count = Math.min(this.#count, FAILOVERS_KEPT);
     void this.#file.compact((lines) => newestOfEach(lines).slice(-FAILOVERS_KEPT));
@@ -91,5 +118,5 @@ export class FailoverLog {
 
 /** Drops the lines that a corrected record has replaced. Ids alone repeat after a run that could not read the file. */
 function newestOfEach<Line extends { record: FailoverRecord }>(lines: readonly Line[]): Line[] {
-  return [...new Map(lines.map((line) => [`${line.record.id} ${line.record.startedMs}`, line])).values()];
+  return [...new Map(lines.map((line) => [`${line.record.id} ${line.record.startedAtMs}`, line])).values()];
 }

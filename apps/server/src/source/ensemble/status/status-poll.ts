@@ -1,6 +1,6 @@
 import type { ZooKeeper } from '@vivarium/client';
 import { type Ask, EnsembleObserver, type LinkedMember, type PolledMember } from '@vivarium/observe';
-import type { FailoverRecord } from '@vivarium/timeline';
+import type { EarlierRecords } from '@vivarium/timeline';
 import type { EnsembleClients } from '../../connection/ensemble-clients.ts';
 import type { WatchedEnsemble } from '../settings/watched-ensemble.ts';
 
@@ -18,7 +18,7 @@ export function observeMembers(
   members: readonly PolledMember[],
   clients: EnsembleClients,
   ask: Ask,
-  failovers: readonly FailoverRecord[],
+  earlier: EarlierRecords,
 ): EnsembleObserver {
   const { pollIntervalMs, busyPollMs, ensemble } = watched;
   return new EnsembleObserver({
@@ -26,7 +26,7 @@ export function observeMembers(
     pollIntervalMs,
     mntrIntervalMs: MNTR_INTERVAL_MS,
     ask,
-    failovers,
+    earlier,
     ownConnections: () => clients.own.connections.all,
     // The dashboard subscribes to the events, and never asks for earlier ones.
     historyCapacity: 1,

@@ -9,6 +9,7 @@ import type {
   TxnBucket,
 } from '@vivarium/contract';
 import {
+  type EarlierRecords,
   EMPTY_VIEW,
   type EnsembleView,
   type FailoverRecord,
@@ -55,17 +56,17 @@ export class EnsembleViewModel {
   readonly #cachedView = memoizedLast((..._inputs: unknown[]) => this.#buildView());
   #elections = { count: 0, lastId: 0 };
 
-  /** `failovers` and `unobserved` were recorded before this process started. */
+  /** `earlier` and `unobserved` were recorded before this process started. */
   constructor(
     options: ViewModelOptions,
     wallMs: number,
-    failovers: readonly FailoverRecord[] = [],
+    earlier: EarlierRecords = {},
     unobserved: readonly UnobservedSpan[] = [],
   ) {
     this.#earlierSpans = unobserved;
     this.#options = options;
     this.label = options.label;
-    this.#view = { ...EMPTY_VIEW, failovers };
+    this.#view = { ...EMPTY_VIEW, ...earlier };
     this.#published = this.#view;
     this.#txnBuckets = new TxnBuckets(options.txnBucketMs ?? options.pollIntervalMs);
     this.#client = { state: 'connecting', session: null, sinceMs: wallMs };

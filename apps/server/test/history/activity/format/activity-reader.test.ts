@@ -1,4 +1,5 @@
 // @module-tag ci
+
 import { appendFile, mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -6,6 +7,7 @@ import type { ActivityEntry, ActivityQuery } from '@vivarium/contract';
 import { type IndexedOpName, type ReplicaReader, RowFlag, TxnIndex } from '@vivarium/observe';
 import { DAY_MS } from '@vivarium/timeline';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { outageOf } from '../../../../../../packages/timeline/test/outage-records.ts';
 import { ActivityReader } from '../../../../src/history/activity/format/feed/activity-reader.ts';
 import { ClientRegistry } from '../../../../src/history/activity/store/client-registry.ts';
 import { EventLog } from '../../../../src/history/activity/store/event-log.ts';
@@ -175,21 +177,16 @@ describe('the activity of a time range', () => {
 
   it('has one entry for an outage, and no extra one if a listed action caused it', async () => {
     const { log, write, listed } = await opened();
-    const down = (name: string, atMs: number) =>
-      log.add({ kind: 'notice', facts: { what: 'memberDown', name, reason: null } }, atMs);
-    const back = (name: string, atMs: number, awayMs: number) =>
-      log.add({ kind: 'notice', facts: { what: 'memberBack', name, awayMs } }, atMs);
+    const down = (...facts: Parameters<typeof outageOf>) =>
+      log.add({ kind: 'outage', outage: outageOf(...facts) });
     const action = { kind: 'control', op: 'restart', members: [3], who: 'ada', from: '', ensemble: 'here' };
     const line = JSON.stringify({ ...action, seq: 1, at: new Date(300_000).toISOString() });
     await appendFile(join(directory, 'audit.jsonl'), `${line}\n`);
-    down('zk-1', 10_000);
+    down('zk-1', 10_000, 14_000);
     write(10_500, 1n, 'create', '/a');
-    down('zk-2', 11_000);
+    down('zk-2', 11_000, 200_000);
     write(12_000, 1n, 'create', '/b');
-    back('zk-1', 14_000, 4_000);
-    back('zk-2', 200_000, 189_000);
-    down('zk-3', 300_050);
-    back('zk-3', 302_000, 1_950);
+    down('zk-3', 300_050, 302_000, { reason: { code: 'restarted' } });
     const { entries, lines } = await listed();
     expect(lines).toEqual(['memberDown', 'memberDown', '2 writes of 1', 'memberBack', 'controlled']);
     expect(entries[0]).toMatchObject({ facts: { name: 'zk-1', awayMs: 4_000 } });

@@ -1,6 +1,7 @@
 import type { ActivityKind, NoticeFacts } from '@vivarium/contract';
 import { isReadOnlyJob } from '@vivarium/contract';
 import { isWithin } from '@vivarium/jute';
+import { outageRows } from '../../../notices/outage-notices.ts';
 import type { EventLog, LoggedEvent } from '../../store/event-log.ts';
 import type { PersonAction } from '../../store/person-actions.ts';
 import { joinOutages } from './join-outages.ts';
@@ -8,7 +9,7 @@ import type { TimedEntry } from './list-parts.ts';
 import type { Filters } from './row-filter.ts';
 
 export interface EventsRequest {
-  readonly log: Pick<EventLog, 'events'>;
+  readonly log: Pick<EventLog, 'events' | 'outages'>;
   readonly actions: readonly PersonAction[];
   readonly nameOf: (member: number) => string;
   readonly aliasOf: (session: bigint) => string;
@@ -24,11 +25,24 @@ export interface EventsRequest {
 export function listedEvents(request: EventsRequest): TimedEntry[] {
   const { log, actions, fromMs, toMs } = request;
   const isWanted = ({ atMs }: { readonly atMs: number }): boolean => atMs >= fromMs && atMs <= toMs;
+  const outages = outageRows(log.outages.values()).map((row): LoggedEvent => ({ kind: 'notice', ...row }));
   const events = [
-    ...log.events.filter(isWanted).flatMap((event) => loggedOf(event, request)),
+    ...[...outages, ...withoutCorrected(log.events)]
+      .filter(isWanted)
+      .flatMap((event) => loggedOf(event, request)),
     ...actions.filter(isWanted).flatMap((action) => doneOf(action, request)),
   ];
   return joinOutages(events.sort((a, b) => a.atMs - b.atMs));
+}
+
+/** Keeps the last line about each election. Its time may differ from that of the first. */
+function withoutCorrected(events: readonly LoggedEvent[]): LoggedEvent[] {
+  const keyOf = (event: LoggedEvent): string | null =>
+    event.kind === 'notice' && event.failover !== undefined
+      ? `${event.failover} ${event.firstLoggedMs ?? event.atMs}`
+      : null;
+  const latest = new Map(events.filter(keyOf).map((event) => [keyOf(event), event]));
+  return events.filter((event) => (latest.get(keyOf(event)) ?? event) === event);
 }
 
 function loggedOf(event: LoggedEvent, { filters }: EventsRequest): TimedEntry[] {

@@ -28,7 +28,7 @@ import { loggedFrom } from '../events/gaps.ts';
 import { joinEntries } from '../events/join-entries.ts';
 import { type ListedWrite, listedWrite, type TimedEntry } from '../events/list-parts.ts';
 import { listedEvents } from '../events/listed-events.ts';
-import { OutageReader } from '../events/outage-reader.ts';
+import { outageList } from '../events/outage-list.ts';
 import { type FilterDeps, filtersOf, RowFilter } from '../events/row-filter.ts';
 import { sessionEndWrites } from '../events/session-end-writes.ts';
 import { ActivityList } from '../transactions/activity-list.ts';
@@ -44,7 +44,6 @@ export class ActivityReader {
   readonly #deps: ActivitySources;
   readonly #filterPorts: FilterDeps;
   readonly #latest: LatestReader;
-  readonly #outages = new OutageReader();
 
   constructor(deps: ActivitySources) {
     this.#deps = deps;
@@ -144,7 +143,7 @@ export class ActivityReader {
   }
 
   outages(): OutageList {
-    return this.#outages.read(this.#deps.log);
+    return outageList(this.#deps.log);
   }
 
   /** Drops the results that viewers share. Call it when the masks have changed. */

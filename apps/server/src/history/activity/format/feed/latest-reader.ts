@@ -78,7 +78,7 @@ export class LatestReader {
     const request = {
       ...sources,
       ...names,
-      log: { events },
+      log: { events, outages: sources.log.outages },
       actions,
       isTapped: false,
       fromMs,

@@ -71,6 +71,8 @@ export class RecentEvents {
     const { level, path = '/' } = this.scope;
     if (event.kind === 'watching' || event.kind === 'dropped') return event.kind;
     if (event.kind === 'notice' && event.facts?.what === 'suspended') return 'suspended';
+    // A revision is logged later than the times that it describes.
+    if (event.kind === 'outage') return path === '/' ? 'context' : null;
     if (!overlaps(event, this.scope)) return null;
     switch (event.kind) {
       case 'znode':

@@ -1,0 +1,60 @@
+// Produces the rows of Failover, Activity and Health with the code of the server and the web app.
+
+import { englishReason } from '@vivarium/timeline';
+import { restarts } from '../../apps/server/src/health/rules/logs/restarts.ts';
+import { leaderChanges } from '../../apps/server/src/health/rules/members/leader-changes.ts';
+import { listedEvents } from '../../apps/server/src/history/activity/format/events/listed-events.ts';
+import { outageList } from '../../apps/server/src/history/activity/format/events/outage-list.ts';
+import { judge } from '../../apps/server/test/health/rule-bench.ts';
+import { electionRows } from '../../apps/web/src/pages/failover/election-rows.ts';
+import { en as failoverTexts } from '../../apps/web/src/pages/failover/en.ts';
+import { otherOutages } from '../../apps/web/src/pages/failover/outages.ts';
+import { en as activityTexts } from '../../apps/web/src/shared/activity/en.ts';
+import { entryLine } from '../../apps/web/src/shared/activity/entry-line.ts';
+import { en } from '../../apps/web/src/shared/i18n/en.ts';
+import { translate } from '../../apps/web/src/shared/i18n/message.ts';
+import type { SimulatedDashboard } from './simulated-dashboard.ts';
+
+export interface Row {
+  readonly atMs: number;
+  readonly text: string;
+}
+
+export interface Pages {
+  /** Oldest first. */
+  readonly failover: readonly Row[];
+  readonly activity: readonly Row[];
+  readonly health: readonly string[];
+}
+
+const t = translate(en);
+const joined = (...parts: (string | undefined)[]): string => parts.filter(Boolean).join(' · ');
+
+/** @param healthLimit replaces the rules' limits, so that Health states its counts for fewer incidents */
+export function readPages(dashboard: SimulatedDashboard, nowMs: number, healthLimit?: 'any'): Pages {
+  const { log, viewModel } = dashboard;
+  const ensemble = viewModel.view();
+  const outages = otherOutages(outageList(log), ensemble);
+  const failover = electionRows(outages, { ensemble, t, tFailover: translate(failoverTexts) })
+    .map(({ sinceMs, text, detail, downtime }) => ({ atMs: sinceMs, text: joined(text, detail, downtime) }))
+    .reverse();
+  const request = {
+    log,
+    actions: [],
+    isTapped: false,
+    fromMs: 0,
+    toMs: Number.MAX_SAFE_INTEGER,
+    filters: {},
+  };
+  const texts = { at: translate(activityTexts), t, language: 'en', explain: englishReason, shorten: String };
+  const activity = listedEvents(request as never).map(({ atMs, told }) => {
+    const { text, name, detail } = entryLine(told as never, texts as never);
+    return { atMs, text: joined(text.replaceAll('\0', name), detail) };
+  });
+  const facts = { status: ensemble, serverLogs: [], outages: viewModel.current.outages };
+  const health = [
+    judge(restarts, facts, nowMs, healthLimit && 1),
+    judge(leaderChanges, facts, nowMs, healthLimit && 0),
+  ].flatMap(({ findings }) => findings.map(({ text, evidence }) => joined(text.en, evidence.en)));
+  return { failover, activity, health };
+}

@@ -1,0 +1,101 @@
+// Plays a script of faults on a simulated ensemble and on the dashboard that watches it.
+
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { SimPrng } from '../../packages/sim/src/prng/prng.ts';
+import type { Stage } from '../../packages/sim/test/observer/faults.ts';
+import { type Act, takeStep } from '../../packages/sim/test/observer/incidents.ts';
+import type { SetUp } from '../../packages/sim/test/observer/set-up.ts';
+import { startEnsemble } from '../../packages/sim/test/observer/simulate-observer.ts';
+import { type SimulatedDashboard, startDashboard } from './simulated-dashboard.ts';
+
+/** The wall clock at the start of a run: 2026-01-01 12:00:00 UTC. */
+export const START_MS = Date.UTC(2026, 0, 1, 12);
+const SECOND_US = 1_000_000;
+
+/**
+ * One line of a script: `SECOND ACT [ARGUMENT]`. An act on a member names it as `leader`, `follower` or `other` (the
+ * last follower), which keep their first meaning, as `current` (the leader at that time), as `same` (the member
+ * of the last act) or by its ID. The other acts are `stopVivarium`, `crashVivarium`, `startVivarium`, `setClock SECONDS`, `sleep SECONDS` and `look`.
+ */
+export type Script = readonly string[];
+
+export interface Performance {
+  readonly stage: Stage;
+  /** The acts on members, at their true times. */
+  readonly acts: { readonly atMs: number; readonly act: Act; readonly sid: number }[];
+  /** The true times at which a poll found the port of a member closed that had responded to the last one. */
+  readonly seenStops: { readonly atMs: number; readonly sid: number }[];
+  readonly crashesMs: number[];
+  /** Each difference between the dashboard's clock and the true time. */
+  readonly offsetsMs: number[];
+}
+
+/** Called at each `look`, and before the dashboard stops. */
+export type Look = (dashboard: SimulatedDashboard, performance: Performance, act: string) => void;
+
+/** The dashboard starts at second 5. */
+export async function playScript(seed: number, setUp: SetUp, script: Script, look: Look): Promise<void> {
+  const directory = mkdtempSync(join(tmpdir(), 'vivarium-incident-'));
+  const stage = startEnsemble(
+    seed,
+    new SimPrng(seed),
+    setUp,
+    process.env.VIVARIUM_TRACE ? console.log : undefined,
+  );
+  const { machine, world, truth } = stage;
+  const performance: Performance = { stage, acts: [], seenStops: [], crashesMs: [], offsetsMs: [START_MS] };
+  const cast = new Map<string, number>();
+  const castAs = (role: string): number => {
+    const leader = truth.now.leader ?? 1;
+    const followers = world.hosts
+      .map(({ sid }) => sid)
+      .filter((sid) => sid !== leader && sid <= setUp.voters);
+    if (cast.size === 0)
+      cast.set('leader', leader).set('follower', followers[0]!).set('other', followers.at(-1)!);
+    return role === 'current' ? leader : (cast.get(role) ?? Number(role));
+  };
+  let dashboard: SimulatedDashboard | undefined;
+  let lastSid = 0;
+  machine.aheadMs = START_MS;
+  try {
+    for (const line of ['5 startVivarium', ...script]) {
+      const [second, act = '', argument = ''] = line.split(' ');
+      const atMs = Number(second) * 1_000;
+      await machine.runUntil(atMs * 1_000);
+      if (act === 'startVivarium') {
+        dashboard = await startDashboard(stage, directory);
+        noteStops(dashboard, performance);
+      } else if (act === 'look') look(dashboard!, performance, act);
+      else if (act === 'stopVivarium' || act === 'crashVivarium') {
+        look(dashboard!, performance, act);
+        if (act === 'crashVivarium') performance.crashesMs.push(atMs);
+        await dashboard!.stop(act === 'stopVivarium' ? 'stop' : 'crash');
+        dashboard = undefined;
+      } else if (act === 'setClock') {
+        machine.aheadMs += Number(argument) * 1_000;
+        performance.offsetsMs.push(machine.aheadMs);
+      } else if (act === 'sleep') {
+        machine.suspend('sleep', Number(argument) * SECOND_US);
+      } else {
+        lastSid = argument === 'same' ? lastSid : castAs(argument);
+        performance.acts.push({ atMs, act: act as Act, sid: lastSid });
+        takeStep(act as Act, world.host(lastSid), stage);
+      }
+    }
+  } finally {
+    await dashboard?.stop('stop');
+    rmSync(directory, { recursive: true, force: true });
+  }
+}
+
+function noteStops({ observer }: SimulatedDashboard, { stage, seenStops }: Performance): void {
+  const running = new Set<number>();
+  observer.subscribe(({ event }) => {
+    const kind = event.type === 'statusUnavailable' ? event.kind : event.type;
+    if (kind === 'statusPolled' || kind === 'not-serving') running.add(event.member);
+    else if (kind === 'refused' && running.delete(event.member))
+      seenStops.push({ atMs: stage.world.schedule.nowUs / 1_000, sid: event.member });
+  });
+}

@@ -1,0 +1,42 @@
+// @module-tag ci
+// VIVARIUM_INCIDENT_SEEDS=A..B chooses the seeds, and VIVARIUM_TRACE=1 prints what happens in the ensemble.
+
+import { expect, it } from 'vitest';
+import { SimPrng } from '../../packages/sim/src/prng/prng.ts';
+import { chooseSetUp } from '../../packages/sim/test/observer/set-up.ts';
+import { inFullSight } from '../../packages/sim/test/observer/simulate-incident.ts';
+import { contradictions, falsehoods } from './check-pages.ts';
+import { type Pages, readPages } from './pages.ts';
+import { playScript } from './play-script.ts';
+import { randomScript } from './random-script.ts';
+
+const [first = 1, last = first] = (process.env.VIVARIUM_INCIDENT_SEEDS ?? '1..12').split('..').map(Number);
+const seeds = Array.from({ length: last - first + 1 }, (_, at) => first + at);
+
+it.each(seeds)(
+  'Failover, Activity and Health agree with each other and the facts for seed %i',
+  async (seed) => {
+    const prng = new SimPrng(seed);
+    const setUp = { ...inFullSight(chooseSetUp(prng)), hasPublishedPorts: false, hasProbe: false };
+    const script = randomScript(prng, setUp.voters);
+    const looks: Pages[] = [];
+    let found: string[] = [];
+    await playScript(seed, setUp, script, (dashboard, performance) => {
+      const nowMs = performance.stage.machine.wallMs();
+      const pages = readPages(dashboard, nowMs, 'any');
+      looks.push(pages);
+      found = [
+        ...contradictions(pages, nowMs),
+        ...falsehoods([...dashboard.log.outages.values()], performance),
+      ];
+    });
+    const [beforeRestart, afterRestart] = looks.slice(-2) as [Pages, Pages];
+    const course = JSON.stringify({ setUp, script: script.join('; '), ...afterRestart }, null, 1);
+    expect(found, course).toEqual([]);
+    expect(afterRestart.activity.length).toBeGreaterThan(0);
+    expect({ ...afterRestart, failover: null }).toEqual({ ...beforeRestart, failover: null });
+    // Periods without monitoring are stored in a file that this simulation does not have.
+    const recorded = ({ failover }: Pages) => failover.filter(({ text }) => !/^Not monitored/.test(text));
+    expect(recorded(afterRestart)).toEqual(recorded(beforeRestart));
+  },
+);

@@ -1,0 +1,64 @@
+// Runs Vivarium's own code from the status poll to the stored files, on the simulator's clock and network.
+
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { EnsembleObserver } from '@vivarium/observe';
+import { EnsembleRecorder } from '../../apps/server/src/history/activity/record/ensemble-recorder.ts';
+import { EventLog } from '../../apps/server/src/history/activity/store/event-log.ts';
+import { FailoverLog } from '../../apps/server/src/source/ensemble/past/failover-log.ts';
+import { EnsembleViewModel } from '../../apps/server/src/source/ensemble/views/view-model.ts';
+import type { Stage } from '../../packages/sim/test/observer/faults.ts';
+import { startObserver } from '../../packages/sim/test/observer/start-observer.ts';
+
+/** The event log writes its lines after this long, so a crash loses the newer ones, ms. */
+export const BUFFERED_MS = 500;
+
+export type SimulatedDashboard = Awaited<ReturnType<typeof startDashboard>>;
+
+/** Starts one run of the dashboard on the files that earlier runs have left in `directory`. */
+export async function startDashboard(stage: Stage, directory: string) {
+  const { machine } = stage;
+  const wallMs = () => machine.wallMs();
+  const log = await EventLog.open(directory, wallMs);
+  const elections = await FailoverLog.open(directory, wallMs);
+  const earlier = elections.restore(log.earlierRecords());
+  const viewModel = new EnsembleViewModel(
+    { label: '', embedded: false, pollIntervalMs: 6_000 },
+    wallMs(),
+    earlier,
+  );
+  const recorder = new EnsembleRecorder(log);
+  const observer = startObserver(stage, (options) => new EnsembleObserver({ ...options, earlier }));
+  /** When each line of this run was added to the log, by the monotonic clock. */
+  const addedAtMs: number[] = [];
+  const storedLines = log.events.length;
+  const record = (): void => {
+    viewModel.update(observer.view);
+    elections.update(observer.view);
+    recorder.update(observer.view);
+    while (storedLines + addedAtMs.length < log.events.length) addedAtMs.push(machine.nowMs());
+  };
+  record();
+  const unsubscribe = observer.subscribe(record);
+  return {
+    log,
+    observer,
+    viewModel,
+    async stop(how: 'stop' | 'crash'): Promise<void> {
+      unsubscribe();
+      observer.stop();
+      const { view } = observer;
+      if (how === 'stop') recorder.close();
+      else elections.update({ ...view, failovers: view.failovers.filter(({ state }) => state === 'ended') });
+      await Promise.all([log.close(), elections.close()]);
+      const lost =
+        how === 'stop' ? 0 : addedAtMs.filter((atMs) => machine.nowMs() - atMs < BUFFERED_MS).length;
+      if (lost > 0) dropLastLines(join(directory, 'events.jsonl'), lost);
+    },
+  };
+}
+
+function dropLastLines(file: string, count: number): void {
+  const lines = readFileSync(file, 'utf8').split(/(?<=\n)/);
+  writeFileSync(file, lines.slice(0, -count).join(''));
+}
