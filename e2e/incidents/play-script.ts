@@ -75,7 +75,10 @@ export async function playScript(seed: number, setUp: SetUp, script: Script, loo
         dashboard = undefined;
       } else if (act === 'setClock') {
         machine.aheadMs += Number(argument) * 1_000;
-        performance.offsetsMs.push(machine.aheadMs);
+        // A clock that is set back takes the records of this run along.
+        const moved =
+          Number(argument) < 0 ? performance.offsetsMs.map((ms) => ms + Number(argument) * 1_000) : [];
+        performance.offsetsMs.push(machine.aheadMs, ...moved);
       } else if (act === 'sleep') {
         machine.suspend('sleep', Number(argument) * SECOND_US);
       } else {

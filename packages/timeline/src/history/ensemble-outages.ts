@@ -81,6 +81,8 @@ export function isCauseOf(outage: OutageDraft, record: FailoverRecord): boolean 
   const id = lanes.find(({ name }) => name === outage.member)?.member;
   const state = outageState(outage);
   if (id === undefined || outage.isRepeat || state === 'unreachable' || record.isUnobserved) return false;
+  // Such a record does not tell when an earlier run saw the member stop.
+  if (cause.kind === 'beforeStart' && !outage.wasOutAtStart && start.atMs < startedMs) return false;
   if (start.atMs > (endedMs ?? start.atMs) || (end !== null && end.atMs < startedMs)) return false;
   const absence = cause.absent?.find(({ member }) => member === id);
   // A record names only the first absence of each member. The others notice a failure up to this long afterward.

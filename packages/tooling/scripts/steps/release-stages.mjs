@@ -44,6 +44,14 @@ function observer(seeds) {
   return { arguments: (seed) => [...FROM_SOURCE, 'packages/sim/test/observer/run.ts', range(seed, seeds)] };
 }
 
+/** @type {(seeds: number) => Form} */
+function incidents(seeds) {
+  return {
+    ...vitest('e2e/incidents/seeds.test.ts'),
+    environment: (seed) => ({ VIVARIUM_INCIDENT_SEEDS: range(seed, seeds) }),
+  };
+}
+
 /** @type {(file: string) => Form} */
 function storm(file) {
   return {
@@ -150,6 +158,11 @@ const DASHBOARD_STAGES = [
   ...DRILL_STAGES,
   ...DASHBOARD_SUITES,
   { name: "simulator, the dashboard's observer", gate: observer(50), long: { ...observer(250), units: 8 } },
+  {
+    name: 'simulator, Failover, Activity and Health',
+    gate: { ...incidents(250), units: 2 },
+    long: { ...incidents(250), units: 8 },
+  },
   {
     name: 'bulk writes against a second client',
     gate: secondWriter(20),
