@@ -261,9 +261,9 @@ function markOfDropped(events: readonly LoggedEvent[], retained: readonly Logged
  */
 function withinLimits(events: readonly LoggedEvent[]): LoggedEvent[] {
   const left = {
-    addresses: 1.5 * MIB,
+    addresses: 2 * MIB,
     roles: MIB,
-    changes: 2 * MIB,
+    changes: 1.5 * MIB,
     members: MIB / 2,
     outages: MIB / 2,
     states: MIB / 2,
