@@ -61,7 +61,7 @@ test('the audit page names rejections and access changes, and Backups promises o
   stop = await serve(config, {}, 2);
   await signIn(page);
   await page.goto(`${origin}/c/pay/backups`);
-  await expect(page.getByRole('main')).toContainText('none, because no alert destination is configured');
+  await expect(page.getByRole('main')).toContainText('none, because there is no usable alert destination');
 
   await stop();
   const [token] = /vivarium_\S+/.exec(await runCli(config, ['token', 'add', 'ci'])) ?? [];

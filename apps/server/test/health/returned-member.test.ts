@@ -10,6 +10,14 @@ it('awaits a command that a member missed while it was out, once that member ser
   expect(explainerOf([], ['zk-2'])(missed)).toEqual(missed);
 });
 
+it('awaits rates only while a member has just returned', () => {
+  const measuring = { code: 'measuring', reason: gap!.reason };
+  expect([['zk-1'], []].map((names) => explainerOf([], names)(measuring).isPending)).toEqual([
+    true,
+    undefined,
+  ]);
+});
+
 it('keeps reporting a command that a serving member does not respond to', () => {
   expect(explainerOf([], ['zk-1'])(gap!)).toEqual(gap);
 });

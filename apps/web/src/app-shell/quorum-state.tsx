@@ -6,7 +6,7 @@ import { areVotersDisputed } from '../shared/member/appearance.ts';
 import { useIsQuorumInHeading, useOutageSentence } from '../shared/member/outage-sentence.ts';
 import { verdictSentence, verdictSummary } from '../shared/member/verdict.ts';
 import { useShortenNames } from '../shared/stores/member-names.ts';
-import { isWhole, showsNoQuorum, useStream } from '../shared/stores/stream-store.ts';
+import { hasConnectionProblem, isWhole, showsNoQuorum, useStream } from '../shared/stores/stream-store.ts';
 import { StatusIcon, type StatusLevel } from '../shared/ui/status.tsx';
 import css from './shell.module.css';
 
@@ -16,6 +16,7 @@ export function QuorumState({ at }: { readonly at: string | null }) {
   const shorten = useShortenNames();
   const standing = useStream((state) => state.ensemble?.standing);
   const isLive = useStream((state) => state.link.state === 'live');
+  const hasProblem = useStream(hasConnectionProblem);
   const level = useAbsenceLevel();
   const outage = useOutageSentence();
   const isInHeading = useIsQuorumInHeading();
@@ -29,6 +30,8 @@ export function QuorumState({ at }: { readonly at: string | null }) {
   const isKnown = verdict.kind !== 'unknown';
   const levelOfQuorum = (): StatusLevel => {
     if (!isLive || !isKnown) return 'unknown';
+    // The members respond, but Vivarium cannot use them, for example because of a wrong password.
+    if (hasProblem && isWhole(verdict)) return 'soon';
     if (!isDisputed && isWhole(verdict)) return 'unobserved' in verdict ? 'unknown' : 'ok';
     return level === 'now' || showsNoQuorum(verdict) || verdict.kind === 'split' ? 'now' : 'soon';
   };

@@ -13,11 +13,11 @@
 
 import { setTimeout as delay } from 'node:timers/promises';
 import type { HealthState, HealthView, MuteBody, PassedCheck } from '@vivarium/contract';
-import { servesClients } from '@vivarium/timeline';
 import type { Author } from '../../base/author.ts';
 import { apiError } from '../../base/faults.ts';
 import { memoizedLast } from '../../base/memoized.ts';
 import type { StreamHub } from '../../stream/hub.ts';
+import { hasJustReturned, status } from '../facts/status.ts';
 import { CheckRunner, collectorsOf, type RuleResult, type RuleSetting } from './checks.ts';
 import type { CollectionPace, CollectorDeps } from './collector.ts';
 import { FactStore } from './fact-store.ts';
@@ -72,7 +72,7 @@ export class HealthEngine {
         muteOf: mutes.of,
         isMuted: mutes.covers,
         isUnreachable,
-        serving: names.split(' '),
+        returned: names === '' ? [] : names.split(' '),
       });
     },
   );
@@ -196,10 +196,10 @@ export class HealthEngine {
     this.#whitelistLine = line;
     const results = this.#checks.step(this.#facts.latest, checkedAtMs, mutes.ofUnit);
     const isUnreachable = deps.source.status.viewModel.current.verdict.kind === 'unreachable';
-    const serving = deps.source.status.viewModel.current.members
-      .filter(servesClients)
-      .map(({ name }) => name);
-    const health = this.#summaryOf(results, isUnreachable, serving.join(' '), mutes.active, line);
+    const members =
+      this.#options.checkUpMs === undefined ? (this.#facts.peek(status).value?.members ?? []) : [];
+    const returned = members.filter((each) => hasJustReturned(each, checkedAtMs)).map(({ name }) => name);
+    const health = this.#summaryOf(results, isUnreachable, returned.join(' '), mutes.active, line);
     const hasChanged = health !== this.#summary;
     this.#results = results;
     this.#summary = health;

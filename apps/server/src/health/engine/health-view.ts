@@ -32,8 +32,8 @@ export interface ViewInputs {
   readonly isMuted?: IsMuted;
   /** Whether all members have been polled, and none answers. */
   readonly isUnreachable: boolean;
-  /** Names of the members that serve. */
-  readonly serving?: readonly string[];
+  /** Names of the members that have just returned from an outage. */
+  readonly returned?: readonly string[];
 }
 
 export type HealthSummary = Omit<HealthView, 'coverage' | 'checkedAtMs'>;
@@ -44,13 +44,13 @@ export function healthOf({
   muteOf,
   isMuted = () => false,
   isUnreachable,
-  serving,
+  returned,
 }: ViewInputs): HealthSummary {
   const candidates: CheckWithFinding[] = [];
   const passed: HealthView['passed'] = [];
   const partlyPassed: PassedCheck[] = [];
   const unchecked: UncheckedRule[] = [];
-  const explain = explainerOf(results, serving);
+  const explain = explainerOf(results, returned);
   const asOne = blockedAsOne(results.flatMap(({ gaps }) => gaps));
   let isOpen = false;
   for (const result of results) {

@@ -70,7 +70,10 @@ export function commandCollector<T>(
           const failed = blind.flatMap(({ member, line, reason }) =>
             line === null ? withId(member).map((each) => ({ member: each, reason })) : [],
           );
-          const serving = failed.filter(({ member }) => isServing(member));
+          // A command is dropped from the queue of a member that stops, which may have returned by now.
+          const serving = failed.filter(
+            ({ member, reason }) => isServing(member) && reason.code !== 'notAsked',
+          );
           const gaps = [
             ...blockedCommandGap(word, refusing, fourLetter, pace),
             ...unansweredGaps(
@@ -79,7 +82,7 @@ export function commandCollector<T>(
             ),
             ...unansweredGaps(
               word,
-              failed.flatMap(({ member }) => (isServing(member) ? [] : member)),
+              failed.flatMap((each) => (serving.includes(each) ? [] : each.member)),
             ).map((gap) => ({ ...gap, wasOut: gap.code === 'unanswered' })),
             ...slowAdmin(
               serving.flatMap(({ member, reason }) => (reason.code === 'slowAdmin' ? member : [])),

@@ -5,10 +5,7 @@ import { memoized } from '../../base/memoized.ts';
 import type { Collector } from '../engine/collector.ts';
 import { blockedCommandGap, slowAdmin } from './command.ts';
 import { type MemberAnswer, withHistory } from './member-history.ts';
-import { hasStartedSince, isAwaited, isServing, unansweredGaps } from './status.ts';
-
-/** A member that has returned gets its first `mntr` within this time, ms. */
-const FIRST_ANSWER_MS = 60_000;
+import { hasJustReturned, isAwaited, isServing, unansweredGaps } from './status.ts';
 
 /** An answer to `mntr`. Names begin with `zk_`. */
 export type Metrics = ReadonlyMap<string, string>;
@@ -52,7 +49,7 @@ export const mntr: Collector<readonly MemberAnswer<Metrics>[]> = {
           isServing(member) &&
           member.isPolled !== false &&
           ((status.mntr(member.id)?.outcome ?? 'not-serving') === 'not-serving' ||
-            hasStartedSince(member, nowMs - FIRST_ANSWER_MS));
+            hasJustReturned(member, nowMs));
         const isPending = silent.every((member) => isAwaited(member) || isComing(member));
         const gaps = [
           ...blockedCommandGap('mntr', refusing, sessions.fourLetter, pace),

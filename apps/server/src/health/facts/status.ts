@@ -23,6 +23,8 @@ export interface StatusFact<Member = MemberState>
 
 /** Time for the first election of members that this process starts, ms. */
 const START_MS = 60_000;
+/** Time in which a member that has returned gets each command once, ms. */
+const CATCH_UP_MS = 90_000;
 
 /** The state and the counters of the members, from the status poll, the probe and the tap. It changes with each answer. */
 export const statusWithCounters: Collector<StatusFact<MemberView>> = {
@@ -101,6 +103,12 @@ export function hasStartedSince(member: MemberState, atMs: number): boolean {
   const lastOut = changes.findLastIndex(({ state, reason }) => isMute(state) && reason !== 'late');
   const start = changes.slice(lastOut + 1).find(({ state }) => state === 'serving' || state === 'standalone');
   return isServing(member) && start !== undefined && start.sinceMs > atMs;
+}
+
+/** Whether a member serves again after an outage, and has done so only briefly. Its commands may not have had a turn yet. */
+export function hasJustReturned(member: MemberState, nowMs: number): boolean {
+  const wasOut = member.changes?.some(({ state, reason }) => isMute(state) && reason !== 'late') === true;
+  return wasOut && hasStartedSince(member, nowMs - CATCH_UP_MS);
 }
 
 /** Whether a member is not polled, and no other data source shows its state. */

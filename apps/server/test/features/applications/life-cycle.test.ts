@@ -350,7 +350,9 @@ it('alerts once if the only provider of a service keeps crashing', async () => {
     tree.delete(provider);
     await bench.run(7);
     provider = register(tree, 'shop.A', 'providers');
-    await bench.run(4);
+    const rules = await bench.run(4);
+    // Once it has fired, the finding stays listed while the provider is briefly back.
+    if (crash >= 4) expect(rules).toEqual(['application-no-provider']);
   }
   expect(bench.alerts).toMatchObject([{ rule: 'application-no-provider', endedMs: null }]);
   expect(await bench.run(70)).toEqual([]);

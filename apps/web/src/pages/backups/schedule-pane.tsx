@@ -25,7 +25,8 @@ function AlertFact({ afterMs }: { readonly afterMs: number }) {
   const { period } = useBackupLabels();
   const { data: alerts } = useQuery(alertsQuery);
   if (alerts === undefined) return null;
-  if (alerts.destinations.length === 0) return <Fact name={t('alert')}>{t('alert.noDestination')}</Fact>;
+  if (alerts.destinations.every(({ reason }) => reason?.code === 'badAddress'))
+    return <Fact name={t('alert')}>{t('alert.noDestination')}</Fact>;
   const isOn = alerts.rules.some(({ check }) => check === 'backup');
   return (
     <Fact name={t('alert')}>{isOn ? t('alert.after', { span: period(afterMs) }) : t('alert.excluded')}</Fact>

@@ -69,7 +69,11 @@ export const memberSetUp = defineRule({
     const gaps = gapsOf(conf);
     // ZooKeeper 3.4 shows its server lines nowhere.
     const isExplained = gaps.length > 0 || lists.length === 0;
-    return { findings, isUnknown, gaps: isExplained ? gaps : unansweredGaps('conf', unread) };
+    const missed = unansweredGaps('conf', unread).map((gap) => ({
+      ...gap,
+      wasOut: gap.code === 'unanswered',
+    }));
+    return { findings, isUnknown, gaps: isExplained ? gaps : missed };
   },
 });
 
