@@ -7,7 +7,7 @@ import type { MemberSample, SampleValues } from './member-sample.ts';
 export const SAMPLE_MS = 10_000;
 const CHECK_INTERVAL_MS = 1_000;
 /** Longest time for which a sample waits for a poll, ms. It then lacks the values of that poll. */
-const WAIT_MAX_MS = 90_000;
+const WAIT_MAX_MS = 150_000;
 
 export type SampleClock = Pick<Clock, 'nowMs' | 'wallMs' | 'every'>;
 

@@ -40,7 +40,11 @@ export function pageOfMember(page: SeriesPage, id: number): SeriesPage {
 export function trendOf(page: SeriesPage | undefined, name: ChartName): Trend {
   if (page === undefined) return { values: [], current: null };
   const values = chartOf(page, name).lines[0]?.values ?? [];
-  const recent = values.slice(-Math.ceil(CURRENT_MS / page.stepMs));
+  const { members, stepMs, polledEveryMs = 0 } = page;
+  // A point waits for the next `mntr`, and for the `srvr` that delivers it. Values from before an outage are not current.
+  const first = values.length - Math.ceil((CURRENT_MS + 2 * polledEveryMs) / stepMs);
+  const outage = members[0]?.silent.findLast((step) => members.every(({ silent }) => silent.includes(step)));
+  const recent = values.slice(Math.max(0, first, outage ?? 0));
   return { values, current: recent.findLast((value) => value !== null) ?? null };
 }
 

@@ -241,3 +241,20 @@ describe('trends', () => {
     );
   });
 });
+
+it('keeps a value current while later points wait for slow polls, but not after an outage', () => {
+  const currentOf = (polledEveryMs: number, silent: number[]) => {
+    const member = {
+      id: 1,
+      name: 'zk-1',
+      silent,
+      averages: { znodes: [7, ...Array(6).fill(null)] },
+      peaks: {},
+    };
+    return trendOf(
+      { fromMs: 0, stepMs: 10_000, count: 7, sinceMs: 0, polledEveryMs, members: [member] },
+      'znodes',
+    ).current;
+  };
+  expect([currentOf(0, []), currentOf(24_000, []), currentOf(24_000, [3])]).toEqual([null, 7, null]);
+});
