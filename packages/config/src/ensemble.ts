@@ -111,7 +111,7 @@ export const ensemble = mapping('An external ensemble.', {
         : null,
     )
     .map(({ approver, ...keys }) => ({ ...keys, ...(approver === null ? {} : { approver }) }) as const),
-  mask: guardedPaths('Paths whose values are hidden.', 'hidden'),
+  mask: guardedPaths('Paths whose values are hidden. A `*` segment matches any one name.', 'hidden'),
   maskSecrets: flag('Hides application keys and passwords anywhere in the tree.').withSchema({
     default: true,
   }),

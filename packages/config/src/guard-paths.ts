@@ -50,6 +50,12 @@ export function widenedPath(
   return [...found.meant, written];
 }
 
+/** Whether the only patterns in a path are segments that are exactly `*`. In a mask, each matches one name. */
+export function hasWildcards(path: string): boolean {
+  const named = path.replace(/\/\*(?=\/|$)/g, '/name');
+  return named !== path && mistyped(named) === null;
+}
+
 function znodePaths(description: string): Field<readonly string[]> {
   return texts(description, 'A path.', (path) =>
     /^\/(?:.*[^/])?$/s.test(path)
@@ -66,11 +72,13 @@ export function guardedPaths(description: string, effect: 'hidden' | 'protected'
       throw at.wrong('has no value: add paths, such as [/a, /b], or use [] for none');
     const items = at.items();
     return paths.flatMap((path, index) =>
-      widenedPath(path, (mistake, meant) =>
-        items[index]!.warn(
-          `${mistake}: use [${meant.join(', ')}]. Until then, all of those paths are ${effect}`,
-        ),
-      ),
+      effect === 'hidden' && hasWildcards(path)
+        ? path
+        : widenedPath(path, (mistake, meant) =>
+            items[index]!.warn(
+              `${mistake}: use [${meant.join(', ')}]. Until then, all of those paths are ${effect}`,
+            ),
+          ),
     );
   });
 }

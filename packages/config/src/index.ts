@@ -27,7 +27,7 @@ export { parseDuration } from './duration.ts';
 export { editDistance } from './edit-distance.ts';
 export type { DeclaredEnsemble } from './ensemble.ts';
 export { connectionOf, withKerberos, withOptions } from './ensemble-connection.ts';
-export { widenedPath } from './guard-paths.ts';
+export { hasWildcards, widenedPath } from './guard-paths.ts';
 export { type JaasModule, readJaasFile } from './java/jaas-file.ts';
 export { cutProperties, systemProperties, withFlags } from './java/java-flags.ts';
 export { MalformedEscape, parseProperties, replaceProperties } from './java/properties.ts';

@@ -26,12 +26,11 @@ const rule = (on: string, more = ''): string =>
   `access:\n- role: editor\n  to: local:a\n  on: ${on}\n${more}\n${LOGIN}`;
 
 describe.each([
-  ['[/x/*]', ['/x']],
   ['/x/**', ['/x']],
-  ['/x/*/password', ['/x']],
+  ['/x/*/pass*', ['/x']],
   ['/x/secret*', ['/x']],
   ['/x/{a,b}', ['/x']],
-  ['/*', ['/']],
+  ['/**', ['/']],
   ['/a, /b', ['/a', '/b']],
   ['/a,/b', ['/a', '/b']],
   ['/a/, b', ['/a', '/b']],
@@ -59,6 +58,16 @@ describe.each([
   });
 });
 
+it.each([
+  ['/x/*', '/x'],
+  ['/x/*/password', '/x'],
+  ['/*/*/a', '/'],
+])('keeps the mask %s as a pattern, but protects all of %s', async (path, prefix) => {
+  expect(await load(`  mask: [${path}]`)).toMatchObject({ ensembles: [{ mask: [path] }], warnings: [] });
+  const { ensembles, warnings } = await load(`  writes:\n    protect: [${path}]`);
+  expect([ensembles[0]?.writes.protect, warnings.length]).toEqual([[prefix, path], 1]);
+});
+
 it('keeps names with spaces, commas and brackets, without a warning', async () => {
   const mask = ['/', '/a b', '/a,b', '/[::1]:80', '/t/{shard}', '/a.b/.c'];
   expect(await load(`  mask: ${JSON.stringify(mask)}`)).toMatchObject({
@@ -69,8 +78,8 @@ it('keeps names with spaces, commas and brackets, without a warning', async () =
 
 it.each([
   [
-    '  mask: [/a, /x/*]',
-    '5:14: ensembles[0].mask[1]: "/x/*" is not treated as a pattern; a path already includes its whole subtree: use [/x]. Until then, all of those paths are hidden',
+    '  mask: [/a, /x/**]',
+    '5:14: ensembles[0].mask[1]: "/x/**" is not treated as a pattern; a path already includes its whole subtree: use [/x]. Until then, all of those paths are hidden',
   ],
   [
     `  chroot: /app\n${rule('prod', '  below: [/app/a, /b]')}`,

@@ -1,6 +1,6 @@
 import { type DeclaredEnsemble, isProdTag } from '@vivarium/config';
 import type { SafeMode } from '@vivarium/contract';
-import { isWithin } from '@vivarium/jute';
+import { isCoveredBy, maskedBelow, overlapsMask } from '../../base/mask-pattern.ts';
 import { NO_TWINS, type TeamSettings, type TwinGuards } from '../../base/team-settings.ts';
 import type { LaterPaths, Mask, MoveFilter } from './past-rules.ts';
 
@@ -65,13 +65,9 @@ export function rulesOf(
 ): EnsembleRules {
   const { writes, mask, maskSecrets = true } = declared;
   const tag = usualTag(declared.tag);
-  const isMasked = (path: string): boolean =>
-    mask.some((top) => isWithin(path, top) || isWithin(wholePath(declared, path), top)) ||
-    twins.mask.some((top) => isWithin(path, top));
-  const masksNamesBelow = (path: string): boolean =>
-    isMasked(path) ||
-    mask.some((top) => isWithin(top, path) || isWithin(top, wholePath(declared, path))) ||
-    twins.mask.some((top) => isWithin(top, path));
+  const masks = [...mask.flatMap((each) => maskedBelow(declared.chroot ?? '/', each)), ...twins.mask];
+  const isMasked = (path: string): boolean => masks.some((each) => isCoveredBy(path, each));
+  const masksNamesBelow = (path: string): boolean => masks.some((each) => overlapsMask(path, each));
   return {
     tag,
     declaredMode: writes.mode,

@@ -1,8 +1,14 @@
-import type { DeclaredBackups, DeclaredEnsemble, DeclaredTeam } from '@vivarium/config';
+import {
+  type DeclaredBackups,
+  type DeclaredEnsemble,
+  type DeclaredTeam,
+  hasWildcards,
+} from '@vivarium/config';
 import { movedPath } from '@vivarium/jute';
 import { isLimited, isOn } from '../../auth/access/access-rules.ts';
 import { roleGrants } from '../../auth/access/roles.ts';
 import { seenFrom } from '../../base/chroot.ts';
+import { isCoveredBy } from '../../base/mask-pattern.ts';
 import { NO_TWINS } from '../../base/team-settings.ts';
 import { ALWAYS_PROTECTED } from '../../writes/guard/always-protected.ts';
 import { decideMode } from '../../writes/guard/decide-mode.ts';
@@ -20,14 +26,16 @@ export function guardLines(team: DeclaredTeam, ensemble: DeclaredEnsemble, twins
   });
   const withChroot = (path: string): string => movedPath(path, '/', chroot ?? '/');
   const approver = writes.approver === 'person' ? 'a second person' : 'a second person or a token';
+  const masks = [...mask, ...twins.mask.map(withChroot)];
+  const visible = visibleBeside(masks);
   const rows = {
     'Safe mode': least === null ? `${mode}, unless changed in the dashboard` : `${mode} (${least.setting})`,
     Chroot: chroot ?? 'none',
     Protected: listed([ALWAYS_PROTECTED, ...writes.protect, ...twins.protect.map(withChroot)]),
-    Masked:
-      [listed([...mask, ...twins.mask.map(withChroot)]), maskSecrets ? 'application secrets' : '']
-        .filter(Boolean)
-        .join(', ') || 'nothing',
+    Masked: [listed(masks), maskSecrets ? 'application secrets' : ''].filter(Boolean).join(', ') || 'nothing',
+    ...(visible.length > 0 && {
+      Visible: `all other values in ${listed(visible)}, because * matches only one name`,
+    }),
     Reason: writes.isReasonRequired ? 'required' : 'optional',
     Approval: writes.approval === 'none' ? 'none' : `by ${approver}, for subtrees`,
     Writers: writersOf(team, ensemble).join('; ') || 'nobody',
@@ -38,6 +46,14 @@ export function guardLines(team: DeclaredTeam, ensemble: DeclaredEnsemble, twins
     `Safeguards for ${name}:`,
     ...Object.entries(rows).map(([head, text]) => `  ${head.padEnd(10)} ${text}`),
   ];
+}
+
+/** Returns the subtrees of which the masks with a `*` hide only a part. */
+function visibleBeside(masks: readonly string[]): string[] {
+  return masks
+    .filter(hasWildcards)
+    .map((each) => each.slice(0, each.indexOf('/*')) || '/')
+    .filter((top) => !masks.some((each) => isCoveredBy(top, each)));
 }
 
 /** Quotes unusual paths, so that one with a comma does not look like two. */

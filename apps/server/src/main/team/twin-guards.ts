@@ -4,6 +4,7 @@ import { formatEndpoint, parseConnectString } from '@vivarium/client';
 import { type DeclaredEnsemble, type DeclaredTeam, isProdTag } from '@vivarium/config';
 import { movedPath } from '@vivarium/jute';
 import { protectedBelow, seenFrom } from '../../base/chroot.ts';
+import { maskedBelow, maskSeenFrom } from '../../base/mask-pattern.ts';
 import type { TwinGuards } from '../../base/team-settings.ts';
 import { hostsIn } from '../../storage/state/known-ensembles.ts';
 
@@ -30,22 +31,20 @@ export function twinGuardsOf(
 }
 
 function guardsFrom(twins: readonly DeclaredEnsemble[], root: string): TwinGuards {
-  const visible = (pathsOf: (twin: DeclaredEnsemble) => readonly string[]): string[] => {
-    const tops = twins.flatMap((twin) => pathsOf(twin).flatMap((path) => wholePaths(twin, path)));
-    return [...new Set(tops.flatMap((top) => seenFrom(root, top)))];
-  };
+  // A declared path counts both with and without its entry's chroot, but never outside that chroot.
+  const masks = twins.flatMap(({ chroot = '/', mask }) =>
+    mask.flatMap((each) => maskedBelow(chroot, each)).map((each) => movedPath(each, '/', chroot)),
+  );
+  const protect = twins.flatMap(({ chroot = '/', writes }) =>
+    protectedBelow(chroot, writes.protect).map((each) => movedPath(each, '/', chroot)),
+  );
   const prod = twins.find(({ tag, writes }) => isProdTag(tag) && (writes.mode ?? 'locked') === 'locked');
   return {
     names: twins.map(({ name }) => name),
-    mask: visible(({ mask }) => mask),
-    protect: visible(({ writes }) => writes.protect),
+    mask: [...new Set(masks.flatMap((each) => maskSeenFrom(root, each)))],
+    protect: [...new Set(protect.flatMap((each) => seenFrom(root, each)))],
     lock: prod === undefined ? null : `tag: ${prod.tag} on ${prod.name}`,
   };
-}
-
-/** A declared path counts both with and without its entry's chroot, but never outside that chroot. */
-function wholePaths({ chroot = '/' }: DeclaredEnsemble, path: string): string[] {
-  return protectedBelow(chroot, [path]).map((each) => movedPath(each, '/', chroot));
 }
 
 /** Includes the route, because the same host names can exist behind two jump hosts or in two Kubernetes clusters. */

@@ -1,13 +1,17 @@
 import { isDeepStrictEqual } from 'node:util';
 import { type ZooKeeper, ZooKeeperError } from '@vivarium/client';
-import { widenedPath } from '@vivarium/config';
+import { hasWildcards, widenedPath } from '@vivarium/config';
 import type { GuardView } from '@vivarium/contract';
+import { joinPath } from '@vivarium/jute';
 import { protectedBelow } from '../../base/chroot.ts';
 import { FaultError } from '../../base/faults.ts';
+import { maskedBelow, namesOf } from '../../base/mask-pattern.ts';
 
 /** Intervals between two comparisons: without a session, which costs no request, and while a path has no znode, ms. */
 const RETRY_MS = 500;
 const AGAIN_MS = 30_000;
+/** A `*` that stands for more znodes than this is not checked. */
+const CANDIDATES_MAX = 500;
 
 type UnmatchedPath = NonNullable<GuardView['unmatched']>[number];
 
@@ -23,8 +27,14 @@ export function declaredPaths(
   chroot: string,
 ): GuardedPath[] {
   return [...new Set(paths)]
-    .filter((path) => widenedPath(path, () => undefined).length === 1)
-    .map((path) => ({ kind, path, tops: protectedBelow(chroot, [path]) }));
+    .filter(
+      (path) => (kind === 'mask' && hasWildcards(path)) || widenedPath(path, () => undefined).length === 1,
+    )
+    .map((path) => ({
+      kind,
+      path,
+      tops: kind === 'mask' ? maskedBelow(chroot, path) : protectedBelow(chroot, [path]),
+    }));
 }
 
 /** Returns the paths that match no znode. @throws ZooKeeperError if the ensemble does not answer */
@@ -33,19 +43,35 @@ export async function findUnmatched(
   paths: readonly GuardedPath[],
 ): Promise<UnmatchedPath[]> {
   const results = await Promise.all(
-    paths.map(({ tops }) => Promise.all(tops.map((top) => exists(client, top)))),
+    paths.map(({ kind, tops }) => Promise.all(tops.map((top) => mayMatch(client, top, kind === 'mask')))),
   );
   return paths
     .filter((_, index) => !results[index]?.includes(true))
     .map(({ kind, path }) => ({ kind, path }));
 }
 
-async function exists(client: ZooKeeper, path: string): Promise<boolean> {
+/** Whether a znode matches `top`. Also true if that cannot be found out. */
+async function mayMatch(client: ZooKeeper, top: string, isMask: boolean): Promise<boolean> {
   try {
-    return (await client.exists(path)) !== null;
+    let paths = ['/'];
+    for (const name of namesOf(top)) {
+      if (name !== '*' || !isMask) {
+        paths = paths.map((path) => joinPath(path, name));
+        continue;
+      }
+      const stats = await Promise.all(paths.map((path) => client.exists(path)));
+      if (stats.reduce((sum, stat) => sum + (stat?.numChildren ?? 0), 0) > CANDIDATES_MAX) return true;
+      const parents = paths.filter((_, index) => stats[index]?.numChildren);
+      const lists = await Promise.all(parents.map((path) => client.getChildren(path)));
+      paths = parents.flatMap((parent, index) =>
+        lists[index]!.children.map((child) => joinPath(parent, child)),
+      );
+    }
+    return (await Promise.all(paths.map((path) => client.exists(path)))).some((stat) => stat !== null);
   } catch (error) {
     const code = error instanceof ZooKeeperError ? error.codeName : null;
-    if (code === 'NOAUTH' || code === 'BADARGUMENTS') return code === 'NOAUTH';
+    if (code === 'NOAUTH' || code === 'NONODE') return true;
+    if (code === 'BADARGUMENTS') return false;
     throw error;
   }
 }

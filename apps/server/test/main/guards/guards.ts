@@ -78,7 +78,7 @@ function spelled(value: string, ...more: string[]): Pick<Guard, 'value' | 'mista
 }
 
 function spelledPath(path: string): Pick<Guard, 'value' | 'mistakes'> {
-  return spelled(path, `/订单，${path}`, `${path}/*`, path.toUpperCase());
+  return spelled(path, `/订单，${path}`, `${path}/**`, path.toUpperCase());
 }
 
 /** A declaration has one of these two, because `writes.mode` replaces the lock of the tag. */

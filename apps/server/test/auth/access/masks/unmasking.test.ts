@@ -12,6 +12,7 @@ import type {
 import { isWithin, movedPath } from '@vivarium/jute';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Random } from '../../../../../../packages/engine/test/fuzz/random.ts';
+import { declaredPaths, findUnmatched } from '../../../../src/writes/guard/unmatched-paths.ts';
 import { type Asker, countOf } from '../../../asker.ts';
 import { type MaskedTeam, startMaskedTeam } from './masked-team.ts';
 
@@ -58,6 +59,33 @@ async function faultOf(route: string, body: object, asker = admin): Promise<Faul
   const sent = await asker.post(route, body);
   return sent.status === 200 ? (await asker.until(sent.json<JobResult>().job.id)).fault : sent.json<Fault>();
 }
+
+it('hides the values of a service that is added under a mask with a *, and keeps them under it', async () => {
+  team.mask(['/star/*/secrets']);
+  const paths = ['/star/new/secrets/db', '/star/new/plain', '/star/new/deep/secrets'];
+  const parents = { '/star': '', '/star/new': '', '/star/new/secrets': '', '/star/new/deep': '' };
+  await plant({ ...parents, ...Object.fromEntries(paths.map((path) => [path, SECRET])) });
+  expect(await visibleSecrets(paths)).toEqual(paths.slice(1));
+  const search = await viewer.run('/api/bulk/search', {
+    under: '/star',
+    query: SECRET,
+    in: ['data'],
+    as: 'text',
+    matchCase: true,
+  });
+  expect([countOf(search, 'data'), countOf(search, 'hidden')]).toEqual([2, 1]);
+  const moved = async (kind: string, target: string) =>
+    (await faultOf('/api/bulk/copy', { kind, path: '/star/new', target, guard: confirmed }))?.code;
+  expect(await moved('copy', '/star-copy')).toBe('MASK_NEEDED');
+  expect(await moved('move', '/star-moved')).toBe('MASK_NEEDED');
+  expect(await moved('move', '/star/renamed')).toBeUndefined();
+  expect(await visibleSecrets(['/star/renamed/secrets/db'])).toEqual([]);
+  const found = await findUnmatched(
+    team.zk,
+    declaredPaths('mask', ['/star/*/secrets', '/star/*/secret', '/none/*'], '/'),
+  );
+  expect(found.map(({ path }) => path)).toEqual(['/star/*/secret', '/none/*']);
+});
 
 it('refuses exactly those generated copies and moves that expose a value, and names a mask that suffices', async () => {
   const random = new Random(128);
