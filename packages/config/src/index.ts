@@ -19,7 +19,7 @@ export {
   readClientText,
 } from './client-files/client-text.ts';
 export { type PastedConnection, readPastedConnection } from './client-files/pasted-connection.ts';
-export { type SkippedSetting, skippedText } from './client-files/written-setting.ts';
+export { chosenText, type SkippedSetting, skippedText } from './client-files/written-setting.ts';
 export { ConfigError } from './config-error.ts';
 export { decodedText } from './decoded-text.ts';
 export { destinationAddress, destinationSecret } from './destination-address.ts';

@@ -147,11 +147,7 @@ SOLR_ZK_CREDS_AND_ACLS="-DzkDigestUsername=admin \\\n  -DzkDigestPassword=pw"\nS
   ['solr.in.cmd', 'REM set ZK_HOST=old\nset ZK_HOST=zk:2181', { connect: 'zk:2181' }],
   ['a variable of the environment', 'ZK_HOST="$HOSTS"', { skipped: ['ZK_HOST variable'] }],
   ['a zoo.cfg', ZOO_CFG, { connect: 'zk1:2181,zk2:2181', skipped: ['secureClientPort tlsOff'] }],
-  [
-    'a zoo.cfg without servers',
-    'dynamicConfigFile=/zoo.dynamic',
-    { skipped: ['dynamicConfigFile variable'] },
-  ],
+  ['a zoo.cfg without servers', 'dynamicConfigFile=/zoo.dynamic', { skipped: ['/zoo.dynamic otherFile'] }],
   [
     "an operator's zoo.cfg, whose plain port is local to each member",
     OPERATOR_CFG,
@@ -251,7 +247,7 @@ describe('files of other programs', () => {
     const text = `zookeeper.connect=zk\njava.security.auth.login.config=${jaas}
 zookeeper.ssl.keyStore.passwordPath=${jaas}\n${KERBEROS}`;
     const { skipped, ...used } = await readPastedConnection(text, false);
-    expect(used).toEqual({ connect: 'zk', digest: null, isTls: false, sasl: null });
+    expect(used).toEqual({ connect: 'zk', digest: null, isTls: false, sasl: null, steps: [] });
     expect(skipped.filter(({ why }) => why === 'localFile').map(({ key }) => key)).toEqual([
       'java.security.auth.login.config',
       'zookeeper.ssl.keyStore.passwordPath',

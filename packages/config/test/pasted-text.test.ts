@@ -60,10 +60,10 @@ describe('a pasted file of Dubbo or Spring', () => {
     expect((await readPastedConnection(text, false)).connect).toBe('zk1:2181');
   });
 
-  it('does not take the default of a variable for the address', () =>
+  it('takes the default of a variable for the address, and names it', () =>
     expectRead('dubbo:\n  registry:\n    address: zookeeper://${ZK:127.0.0.1}:2181', {
-      connect: null,
-      skipped: [{ why: 'variable' }],
+      connect: 'zookeeper://127.0.0.1:2181',
+      steps: [{ kind: 'default', name: 'ZK' }],
     }));
 
   it.each([
@@ -96,7 +96,7 @@ describe.each<[string, (addresses: string[]) => string]>([
       `<beans>${all.map((each, at) => `<beans profile="p${at}"><dubbo:registry address="${each}"/></beans>`).join('')}</beans>`,
   ],
 ])('two pasted profiles in %s', (_, fileOf) => {
-  const addresses = ['test:2181', 'prod:2181', '${ZK}', '${ZK_HOST:test}:2181'];
+  const addresses = ['test:2181', 'prod:2181', '${ZK}', '${ZK_HOST}:2181'];
 
   it.each(addresses.flatMap((one) => addresses.map((other) => [one, other] as const)))(
     'give an address only if it is certain: %s and %s',

@@ -202,6 +202,7 @@ const skipReason = Type.Union([
   Type.Literal('unknown'),
   Type.Literal('unsupported'),
   Type.Literal('variable'),
+  Type.Literal('otherFile'),
   Type.Literal('ofServer'),
   Type.Literal('noHost'),
   Type.Literal('tlsOff'),
@@ -213,6 +214,20 @@ const skipReason = Type.Union([
   Type.Literal('loopback'),
 ]);
 
+const readingStep = Type.Object(
+  {
+    kind: Type.Union([
+      Type.Literal('variable'),
+      Type.Literal('default'),
+      Type.Literal('profile'),
+      Type.Literal('file'),
+      Type.Literal('key'),
+    ]),
+    name: Type.String(),
+  },
+  noExtraKeys,
+);
+
 /** The connection settings in the text, without passwords. */
 export const readConnectionResult = Type.Object(
   {
@@ -220,6 +235,8 @@ export const readConnectionResult = Type.Object(
     isTls: Type.Boolean(),
     digestUser: orNull(Type.String()),
     saslUser: orNull(Type.String()),
+    /** How the settings were found, if the text does not state them directly. */
+    steps: Type.Optional(Type.Array(readingStep)),
     /** Settings that concern the connection, but would have no effect. */
     skipped: Type.Array(Type.Object({ key: Type.String(), why: skipReason }, noExtraKeys)),
     /** Why the text cannot be read, in English; null if it can. */

@@ -1,31 +1,111 @@
 import { ConfigError } from '../config-error.ts';
+import type { OpenIncluded } from './included-files.ts';
 import {
+  connectOf,
   hostAndPort,
   type ParsedSettings,
+  type ReadingStep,
+  requireOneAddress,
   type SkippedSetting,
   skip,
   type WrittenSetting,
+  withSteps,
 } from './written-setting.ts';
-import { childOf, type XmlElement } from './xml.ts';
+import { childOf, parseXml, type XmlElement } from './xml.ts';
 
-const SUBSTITUTED = ['incl', 'from_env', 'from_zk'];
+const DEFAULT_INCLUDE_FILE = '/etc/metrika.xml';
 const NODE_KEYS = ['host', 'port', 'secure'];
 
-/** Reads ClickHouse's `<zookeeper>`. `siblings` are the elements at its level, itself included. */
-export function readClickHouse(zookeeper: XmlElement, siblings: readonly XmlElement[]): ParsedSettings {
+const isNode = ({ name }: XmlElement): boolean => name.startsWith('node');
+
+/**
+ * Reads the `<zookeeper>` among these elements. An include file has the same content under any name.
+ * Returns null if there is neither.
+ *
+ * @throws ConfigError
+ */
+export function readClickHouse(elements: readonly XmlElement[], open: OpenIncluded): ParsedSettings | null {
+  const zookeeper = elements.findLast(({ name }) => name === 'zookeeper');
+  if (zookeeper !== undefined) {
+    const steps: ReadingStep[] = [];
+    return readSection(withIncludes(zookeeper, includer(elements, open, steps)), elements, steps);
+  }
+  const sections = elements
+    .filter(({ children }) => children.some((child) => isNode(child) && childOf(child, 'host') !== undefined))
+    .map(
+      (each) =>
+        [`<${each.name}>`, readSection(each, elements, [{ kind: 'key', name: `<${each.name}>` }])] as const,
+    );
+  requireOneAddress(sections.map(([name, found]) => [name, connectOf(found)]));
+  return sections[0]?.[1] ?? null;
+}
+
+/** Returns the element that the `incl` attribute of another one names. */
+type Include = (element: XmlElement, name: string) => XmlElement;
+
+function includer(elements: readonly XmlElement[], open: OpenIncluded, steps: ReadingStep[]): Include {
+  const path = elements.findLast(({ name }) => name === 'include_from')?.text.trim() || DEFAULT_INCLUDE_FILE;
+  let included: readonly XmlElement[] | undefined;
+  const inFile = (name: string): XmlElement | undefined => {
+    const file = included === undefined ? open(path) : null;
+    if (file !== null) steps.push({ kind: 'file', name: file.path });
+    included ??= file === null ? [] : parseXml(file.text, file.path).flatMap(({ children }) => children);
+    return included.findLast((each) => each.name === name);
+  };
+  return (element, name) => {
+    // Both files may have been pasted together.
+    const found =
+      inFile(name) ?? elements.findLast((each) => each.name === name && !('incl' in each.attributes));
+    if (found !== undefined) return found;
+    if ('optional' in element.attributes && element.children.length > 0) return element;
+    throw new ConfigError(
+      `${element.place}: <${element.name}> is defined by <${name}> in ${path}; use the file that contains <${name}> instead`,
+    );
+  };
+}
+
+function withIncludes(element: XmlElement, include: Include): XmlElement {
+  const { incl } = element.attributes;
+  if (incl !== undefined) {
+    const { children, text, attributes } = include(element, incl);
+    const isMerged = !('replace' in element.attributes) && children !== element.children;
+    const { incl: _, ...own } = attributes;
+    return {
+      ...element,
+      attributes: own,
+      text,
+      children: [...(isMerged ? element.children : []), ...children],
+    };
+  }
+  const children = element.children.map((child) => withIncludes(child, include));
+  return {
+    ...element,
+    children: children.flatMap((child) => (child.name === 'include' ? child.children : child)),
+  };
+}
+
+/** @param siblings the elements at the level of `zookeeper`, itself included */
+function readSection(
+  zookeeper: XmlElement,
+  siblings: readonly XmlElement[],
+  steps: ReadingStep[],
+): ParsedSettings {
   const skipped: SkippedSetting[] = [];
   const pass = ({ name, place }: XmlElement, why: SkippedSetting['why']): void =>
     void skipped.push(skip({ key: `<${name}>`, place }, why));
   const written = (element: XmlElement | undefined): WrittenSetting | null => {
     if (element === undefined) return null;
-    if (SUBSTITUTED.some((attribute) => attribute in element.attributes))
+    const { from_env: variable, from_zk: znode, incl } = element.attributes;
+    // ClickHouse uses the element's own text if the variable is not set.
+    if (variable !== undefined && element.text.trim() !== '') steps.push({ kind: 'default', name: variable });
+    else if ((variable ?? znode ?? incl) !== undefined)
       throw new ConfigError(
         `${element.place}: <${element.name}> comes from a variable or another file; enter the value directly`,
       );
     return { key: `<${element.name}>`, value: element.text.trim(), place: element.place };
   };
   const own = written(zookeeper) as WrittenSetting;
-  const nodes = zookeeper.children.filter(({ name }) => name.startsWith('node'));
+  const nodes = zookeeper.children.filter(isNode);
   const servers = nodes.map((node) => {
     const [host, port, secure] = NODE_KEYS.map((key) => written(childOf(node, key))?.value);
     if (!host) throw new ConfigError(`${node.place}: <node> has no <host>`);
@@ -44,10 +124,11 @@ export function readClickHouse(zookeeper: XmlElement, siblings: readonly XmlElem
   const root = written(childOf(zookeeper, 'root'))?.value ?? '';
   if (root !== '' && !root.startsWith('/')) throw new ConfigError(`${own.place}: <root> must start with /`);
   const connect = servers.map(({ address }) => address).join(',') + root;
+  const identity = written(childOf(zookeeper, 'identity'));
   const settings: [string, WrittenSetting | null][] = [
-    ['connect', servers.length === 0 ? null : { ...own, value: connect }],
+    ['connect', servers.length === 0 ? null : withSteps({ ...own, value: connect }, steps)],
     ['client.secure', isSecure ? { ...own, key: '<secure>', value: 'true' } : null],
-    ['digest', written(childOf(zookeeper, 'identity'))],
+    ['digest', identity],
   ];
   for (const sibling of siblings) {
     if (sibling.name === 'auxiliary_zookeepers') pass(sibling, 'unsupported');

@@ -1,10 +1,14 @@
+import { PLACEHOLDER } from '../java/placeholders.ts';
 import { withOneRegistry } from './spring.ts';
 import {
   type ParsedSettings,
+  requireOneAddress,
   type SkippedSetting,
   skip,
   splitServers,
+  stepsOf,
   type WrittenSetting,
+  withSteps,
 } from './written-setting.ts';
 
 const STORE_PARTS = ['location', 'password', 'passwordPath', 'type'];
@@ -75,6 +79,26 @@ const CONCERNS_FILE = /zookeeper|^zk|\.zk\.|^socksproxy/;
 /** The same for JVM flags, which are often shared with a server and its logging. */
 const CONCERNS_FLAGS = /^zookeeper\.(?:ssl\.(?!quorum)|sasl\.client|client\.|connect$)|^zk|^socksproxy/;
 
+/** A key under which an application may keep its address, such as `registry.zookeeper.connect-string`. */
+const OWN_ADDRESS_KEY =
+  /(?:(?:^|\.)(?:zookeeper|zk|curator)\.?(?:client\.|config\.)?(?:connect(?:ion)?(?:\.?string)?|address|addr|hosts?|servers?|url|quorum|server\.?lists)|^(?:(?:elasticjob\.)?reg\.?center\.)?server\.?lists)$/;
+
+/** The members' own list, as container images take it. */
+const QUORUM_PORTS = /:\d{4,}:\d{4,}/;
+
+/** Returns the address under an application's own key, if no well-known key has one. @throws ConfigError */
+function ownAddressOf(written: readonly WrittenSetting[]): WrittenSetting | undefined {
+  if (written.some(({ key, value }) => value !== '' && SPELLINGS.get(spellingOf(key)) === 'connect'))
+    return undefined;
+  // Without a port, the value may be only a part of the address.
+  const found = [...new Map(written.map((each) => [each.key, each])).values()].filter(
+    ({ key, value }) =>
+      OWN_ADDRESS_KEY.test(spellingOf(key)) && /:\d|\$\{/.test(value) && !QUORUM_PORTS.test(value),
+  );
+  requireOneAddress(found.map(({ key, value }) => [key, value]));
+  return found[0];
+}
+
 /** Maps settings in the spelling of Apache's client, Kafka, HBase, Hadoop and Solr to one set of keys. */
 export function readClientKeys(written: readonly WrittenSetting[], areFlags = false): ParsedSettings {
   const settings = new Map<string, WrittenSetting>();
@@ -82,17 +106,26 @@ export function readClientKeys(written: readonly WrittenSetting[], areFlags = fa
   let unresolved: Pick<ParsedSettings, 'variableAddress'> = {};
   // In Kafka's files, `ssl.protocol` and the like configure the broker's own listeners.
   const isKafkas = written.some(({ key }) => /^(?:zookeeper\.connect|broker\.id|listeners)$/i.test(key));
-  for (const each of withOneRegistry(written)) {
+  const all = withOneRegistry(written);
+  const ownAddress = areFlags ? undefined : ownAddressOf(all);
+  const variables = new Set(stepsOf(all).flatMap(({ kind, name }) => (kind === 'variable' ? [name] : [])));
+  for (const given of all) {
+    const isOwn = given === ownAddress;
+    const each = isOwn ? withSteps(given, [{ kind: 'key', name: given.key }]) : given;
     const spelling = spellingOf(each.key);
-    const key = SPELLINGS.get(spelling) ?? (!isKafkas && APACHE_KEYS.includes(each.key) ? each.key : null);
+    const apacheKey = !isKafkas && APACHE_KEYS.includes(each.key) ? each.key : null;
+    const key = isOwn ? 'connect' : (SPELLINGS.get(spelling) ?? apacheKey);
     if (key === null) {
       if (spelling === 'hbase.security.authentication' && /kerberos/i.test(each.value))
         settings.set('kerberos.expected', each);
-      else if ((areFlags ? CONCERNS_FLAGS : CONCERNS_FILE).test(spelling))
+      else if ((areFlags ? CONCERNS_FLAGS : CONCERNS_FILE).test(spelling) && !variables.has(each.key))
         skipped.push(skip(each, UNSUPPORTED.test(spelling) ? 'unsupported' : 'unknown'));
-    } else if (/\$\{[^{}]+\}/.test(each.value)) {
+    } else if (PLACEHOLDER.test(each.value)) {
       skipped.push(skip(each, 'variable'));
-      if (key === 'connect') unresolved = { variableAddress: each.value };
+      if (key !== 'connect') continue;
+      // It overrides an earlier address, which the application therefore does not use.
+      if (settings.get(key)?.key === each.key) settings.delete(key);
+      unresolved = { variableAddress: each.value };
     } else if (spelling.endsWith('.algorithm'))
       settings.set(key, { ...each, value: String(each.value !== '') });
     else if (each.value !== '' || key !== 'connect') {
@@ -105,12 +138,15 @@ export function readClientKeys(written: readonly WrittenSetting[], areFlags = fa
   preferClientStore(settings);
   const [connect, port] = [settings.get('connect'), settings.get('port')];
   if (connect !== undefined && port !== undefined)
-    settings.set('connect', { ...connect, value: withPort(connect.value, port.value) });
+    settings.set(
+      'connect',
+      withSteps({ ...connect, value: withPort(connect.value, port.value) }, port.steps),
+    );
   else if (port !== undefined) skipped.push(skip(port, 'unsupported'));
   const [user, password] = [settings.get('digest.user'), settings.get('digest.password')];
-  if (user !== undefined && password !== undefined)
-    settings.set('digest', { ...user, value: `${user.value}:${password.value}` });
-  else for (const half of [user, password]) if (half !== undefined) skipped.push(skip(half, 'unsupported'));
+  if (user?.value && password !== undefined)
+    settings.set('digest', withSteps({ ...user, value: `${user.value}:${password.value}` }, password.steps));
+  else for (const half of [user, password]) if (half?.value) skipped.push(skip(half, 'unsupported'));
   for (const part of ['port', 'digest.user', 'digest.password', 'clientCnxnSocket']) settings.delete(part);
   return { settings: [...settings], skipped, ...unresolved };
 }

@@ -1,21 +1,26 @@
+import { parse } from 'node:path';
 import { ConfigError } from '../config-error.ts';
 import { decodedText } from '../decoded-text.ts';
 import { type JaasSections, parseJaas } from '../java/jaas-file.ts';
-import { systemProperties } from '../java/java-flags.ts';
-import { MalformedEscape, parseProperties } from '../java/properties.ts';
+import { documentsOfProperties } from '../java/spring-profiles.ts';
 import { elementsOfYaml, readClickHouse } from './clickhouse.ts';
 import { readClientKeys } from './client-keys.ts';
 import { withoutCompose, zooCfgOfImage } from './compose.ts';
+import { filesIncludedBy, NO_FILES, type OpenIncluded } from './included-files.ts';
+import { OWN_PREFIX_YAML, propertiesOfBeans, propertiesOfYaml, SPRING_YAML } from './spring.ts';
+import { activeProfilesOf, readDocuments, withAddressSteps } from './spring-documents.ts';
+import { refuseUnusable } from './unusable-text.ts';
+import { flagsIn, propertiesIn, withVariables } from './variables.ts';
 import {
-  profilesOfProperties,
-  propertiesOfBeans,
-  propertiesOfYaml,
-  requireOneAddress,
-  SPRING_YAML,
-} from './spring.ts';
-import { type ParsedSettings, skip, WHOLE_FILE, type WrittenSetting } from './written-setting.ts';
+  addressOf,
+  type ParsedSettings,
+  skip,
+  WHOLE_FILE,
+  type WrittenSetting,
+  withSteps,
+} from './written-setting.ts';
 import { childOf, parseXml, type XmlElement } from './xml.ts';
-import { isZooCfg, readZooCfg } from './zoo-cfg.ts';
+import { dynamicFileOf, isZooCfg, readZooCfg } from './zoo-cfg.ts';
 
 /** The connection settings in one file, variable or pasted text. */
 export interface ClientText extends ParsedSettings {
@@ -34,10 +39,13 @@ const COMMENT_LINE = /^[ \t]*(?:#|!|\/\/|rem\b|@echo\b).*/gim;
 
 /** Whether a file is one that `readClientText` reads, and not Vivarium's own YAML. @throws ConfigError */
 export function isClientFile(path: string): boolean {
-  const text = tidy(decodedText(path, 'replace')).replace(COMMENT_LINE, '');
+  const whole = tidy(decodedText(path, 'replace'));
+  const text = whole.replace(COMMENT_LINE, '');
   if (XML.test(text) || CLICKHOUSE_YAML.test(text) || hasJaas(text)) return true;
   // A Spring file has keys such as `name` too, but vivarium.yaml has neither of these at its top.
   if (SPRING_AT_TOP.test(text)) return true;
+  const isOwn = /^"?(?:connect|kube|ensembles)"?:/m.test(text);
+  if (!isOwn && (OWN_PREFIX_YAML.test(text) || /^#! ?\//.test(whole))) return true;
   if (/^[ \t-]*"?(?:name|connect|ensembles|version)"?:(?:\s|$)/m.test(text)) return false;
   return ASSIGNMENT.test(text) || /^[\w.[][^\s{]*:\d+(?:[,/].*)?$/.test(text.trim());
 }
@@ -45,53 +53,103 @@ export function isClientFile(path: string): boolean {
 /**
  * Reads what a user already has: a connect string, a zoo.cfg, properties of Apache's client or of Kafka, a JAAS file,
  * solr.in.sh, hbase-site.xml, a file of Spring or Dubbo, or ClickHouse's `<zookeeper>` as XML or YAML.
- * Never opens a file.
  *
  * @param source name of the text in messages
  * @param wantsTls whether to choose the TLS port of a zoo.cfg
+ * @param file the text's path, if the command line names it. Only then are the files that it includes read.
  * @throws ConfigError
  */
-export async function readClientText(given: string, source: string, wantsTls = false): Promise<ClientText> {
-  const found = await readAnyFormat(tidy(given), source, wantsTls);
+export async function readClientText(
+  given: string,
+  source: string,
+  wantsTls = false,
+  file?: string,
+): Promise<ClientText> {
+  const text = tidy(given);
+  const open = file === undefined ? NO_FILES : filesIncludedBy(file);
+  const found = await readAnyFormat(text, { source, wantsTls, open }).catch((error: unknown) => {
+    if (error instanceof ConfigError) refuseUnusable(text, source, null);
+    throw error;
+  });
+  refuseUnusable(text, source, found);
   const isEmpty = found.settings.length + found.skipped.length === 0 && found.jaas === undefined;
   return isEmpty ? { ...found, skipped: [skip({ key: WHOLE_FILE, place: source }, 'empty')] } : found;
 }
 
-async function readAnyFormat(text: string, source: string, wantsTls: boolean): Promise<ClientText> {
-  requireOneAddress(profilesOfProperties(text).map((part) => addressOf(parseClientText(part, source))));
-  const isClickHouse = /^(?:clickhouse|yandex):/m.test(text) && !SPRING_AT_TOP.test(text);
-  const isSpring = SPRING_YAML.test(text) && !/^[\w.-]+[ \t]*=/m.test(text) && !isClickHouse;
-  // A service of a Compose file may be called `zookeeper`, as ClickHouse's section is.
-  const isCompose = /^[ \t]+environment:/m.test(text) && withoutCompose(text) !== text;
-  if (XML.test(text) || isCompose || !(isSpring || CLICKHOUSE_YAML.test(text)))
-    return parseClientText(text, source, wantsTls);
-  const documents = await parseYaml(text, source);
-  if (!isSpring)
-    return readElements(
-      documents.flatMap((each) => elementsOfYaml(each, source)),
-      source,
-    );
-  // Spring's first document holds for every profile, and each further one for its own.
-  const [common = [], ...others] = documents.map((each) => propertiesOfYaml(each, source));
-  const profiles = [[], ...others].map((own) => readClientKeys(withVariables([...common, ...own])));
-  // The common address may use a variable that only the profiles define.
-  const completed = readClientKeys(withVariables(common, others.flat()));
-  requireOneAddress([completed, ...profiles.slice(1)].map(addressOf));
-  return profiles.find(connectOf) ?? profiles.find(addressOf) ?? completed;
+interface Reading {
+  readonly source: string;
+  readonly wantsTls: boolean;
+  readonly open: OpenIncluded;
 }
 
-const connectOf = ({ settings }: ParsedSettings): string | undefined =>
-  new Map(settings).get('connect')?.value;
-/** A variable counts as an address of its own, because it can name any ensemble. */
-const addressOf = (found: ParsedSettings): string | undefined => found.variableAddress ?? connectOf(found);
+async function readAnyFormat(text: string, reading: Reading): Promise<ClientText> {
+  const { source } = reading;
+  if (XML.test(text) || (hasJaas(text) && !SPRING_YAML.test(text))) return readPlainText(text, reading);
+  const documents = await springDocumentsOf(text, source);
+  if (documents !== null) return readDocuments(documents, source, await profileFilesOf(documents, reading));
+  if (isCompose(text) || !CLICKHOUSE_YAML.test(text)) return readPlainText(text, reading);
+  const elements = (await parseYaml(text, source)).flatMap((each) => elementsOfYaml(each, source));
+  return readElements(elements, reading);
+}
+
+/** A service of a Compose file may be called `zookeeper`, as ClickHouse's section is. */
+const isCompose = (text: string): boolean =>
+  /^[ \t]+environment:/m.test(text) && withoutCompose(text) !== text;
+
+/** Returns the documents of an application.yml or application.properties; null for any other text. */
+async function springDocumentsOf(text: string, source: string): Promise<WrittenSetting[][] | null> {
+  if (/^(?:spring|dubbo)\.[\w.-]+[ \t]*=/m.test(text))
+    return limited(documentsOfProperties(text, propertiesIn(text, source)), source);
+  const isClickHouse = /^(?:clickhouse|yandex):/m.test(text) && !SPRING_AT_TOP.test(text);
+  // A single line is read as a connect string, whatever its key.
+  const hasOwnPrefix =
+    OWN_PREFIX_YAML.test(text) && text.trim().includes('\n') && !/^[ -]*node\w*:/m.test(text);
+  const isSpring = SPRING_YAML.test(text) || hasOwnPrefix;
+  if (!isSpring || isClickHouse || isCompose(text) || /^[\w.-]+[ \t]*=/m.test(text)) return null;
+  return yamlDocumentsOf(text, source);
+}
+
+async function yamlDocumentsOf(text: string, source: string): Promise<WrittenSetting[][]> {
+  return (await parseYaml(text, source)).map((each) => propertiesOfYaml(each, source));
+}
+
+/** Reads the files of the active profiles, such as application-live.yml beside application.yml. */
+async function profileFilesOf(
+  documents: readonly WrittenSetting[][],
+  { source, open }: Reading,
+): Promise<WrittenSetting[]> {
+  const names = activeProfilesOf(documents)
+    .filter((profile) => /^[\w.-]+$/.test(profile))
+    .flatMap((profile) =>
+      ['yaml', 'yml', 'properties'].map((type) => `${parse(source).name}-${profile}.${type}`),
+    );
+  const settings: WrittenSetting[][] = [];
+  for (const name of names) {
+    const file = open(name);
+    if (file === null) continue;
+    const text = tidy(file.text);
+    const own = name.endsWith('.properties')
+      ? propertiesIn(text, name)
+      : (await yamlDocumentsOf(text, name)).flat();
+    settings.push(own.map((each) => withSteps(each, [{ kind: 'file', name: file.path }])));
+  }
+  return settings.flat();
+}
+
+function limited<Document>(documents: Document[], source: string): Document[] {
+  if (documents.length > DOCUMENTS_MAX)
+    throw new ConfigError(`${source} has more than ${DOCUMENTS_MAX} documents`);
+  return documents;
+}
 
 async function parseYaml(text: string, source: string): Promise<unknown[]> {
   const { parseAllDocuments } = await import('yaml');
   // Maven replaces values such as `@project.name@` before Spring reads the file. They are not valid YAML.
   const quoted = text.replace(/: +@([\w.-]+)@ *$/gm, ': "$${$1}"');
-  const documents = [...parseAllDocuments(quoted, { schema: 'failsafe' })];
-  if (documents.length > DOCUMENTS_MAX)
-    throw new ConfigError(`${source} has more than ${DOCUMENTS_MAX} YAML documents`);
+  const documents = limited(
+    [...parseAllDocuments(quoted, { schema: 'failsafe', logLevel: 'error' })],
+    source,
+  );
   const [error] = documents.flatMap(({ errors }) => errors);
   if (error !== undefined)
     throw new ConfigError(`${source} line ${error.linePos?.[0].line ?? 1}: invalid YAML`);
@@ -102,11 +160,15 @@ async function parseYaml(text: string, source: string): Promise<unknown[]> {
   }
 }
 
-/** Like `readClientText`, without YAML. @throws ConfigError */
+/** Like `readClientText`, without YAML, profiles and included files. @throws ConfigError */
 export function parseClientText(given: string, source: string, wantsTls = false): ClientText {
-  const text = tidy(given);
-  if (XML.test(text)) return readElements(parseXml(text, source), source);
-  if (!hasJaas(text)) return readLines(text, source, wantsTls);
+  return readPlainText(tidy(given), { source, wantsTls, open: NO_FILES });
+}
+
+function readPlainText(text: string, reading: Reading): ClientText {
+  const { source } = reading;
+  if (XML.test(text)) return readElements(parseXml(text, source), reading);
+  if (!hasJaas(text)) return readLines(text, reading);
   // Pasted text may have lines of another file before and after the JAAS sections. Line numbers are kept.
   const start = text.replace(/\/\*[\s\S]*?\*\//g, blank).search(JAAS_START);
   const last = [...text.matchAll(/\}\s*;/g)].at(-1);
@@ -114,7 +176,7 @@ export function parseClientText(given: string, source: string, wantsTls = false)
   const [before, jaas, after] = [text.slice(0, start), text.slice(start, end), text.slice(end)];
   const rest = before + blank(jaas) + after;
   const sections = parseJaas(blank(before) + jaas, source);
-  return { ...readLines(rest, source, wantsTls), jaas: { place: source, sections } };
+  return { ...readLines(rest, reading), jaas: { place: source, sections } };
 }
 
 /** Reads the `-Dkey=value` options in a variable such as CLIENT_JVMFLAGS. */
@@ -132,11 +194,7 @@ const blank = (text: string): string => text.replace(/[^\n]/g, ' ');
 const hasJaas = (text: string): boolean =>
   /LoginModule|\{\s*\}\s*;/.test(text) && JAAS_START.test(text.replace(/\/\*[\s\S]*?\*\//g, blank));
 
-function flagsIn(flags: string, place: string): WrittenSetting[] {
-  return [...systemProperties(flags)].map(([key, value]) => ({ key, value: value.trim(), place }));
-}
-
-function readLines(whole: string, source: string, wantsTls: boolean): ParsedSettings {
+function readLines(whole: string, { source, wantsTls, open }: Reading): ParsedSettings {
   const text = withoutCompose(whole.replace(COMMENT_BLOCK, blank).replace(COMMENT_LINE, ''));
   const lone = text.trim();
   if (lone === '') return { settings: [], skipped: [] };
@@ -145,7 +203,15 @@ function readLines(whole: string, source: string, wantsTls: boolean): ParsedSett
     skipped: [],
   };
   if (!ASSIGNMENT.test(text)) return asConnect;
-  const written = propertiesIn(text, source);
+  const written = withVariables(propertiesIn(text, source));
+  const dynamic = dynamicFileOf(written);
+  const included = dynamic === undefined ? null : open(dynamic);
+  if (included !== null) {
+    const servers = propertiesIn(tidy(included.text), parse(included.path).base);
+    return withAddressSteps(readZooCfg([...written, ...servers], wantsTls), [
+      { kind: 'file', name: included.path },
+    ]);
+  }
   if (isZooCfg(written)) return readZooCfg(written, wantsTls);
   const found = readClientKeys(written);
   const ofImage = addressOf(found) === undefined ? zooCfgOfImage(written) : [];
@@ -154,51 +220,12 @@ function readLines(whole: string, source: string, wantsTls: boolean): ParsedSett
   return found.settings.length === 0 && /:\d/.test(lone) && !/[\n$]/.test(lone) ? asConnect : found;
 }
 
-/** Reads Java properties, and assignments of a shell script, whose names are in upper case. */
-function propertiesIn(text: string, source: string): WrittenSetting[] {
-  // A backslash in a script is no escape as in Java: keep it, except at the end of a line.
-  const plain = text
-    .replace(/^[ \t]*set[ \t]+"(\w+=.*)"[ \t]*$/gim, '$1')
-    .replace(/^[ \t]*(?:export|set)[ \t]+(?=\w+=)/gim, '')
-    .replace(/^[ \t]*[A-Z_]+=.*/gm, (line) => line.replace(/\\(?!$)/g, '\\\\'));
-  const known = new Map<string, string>();
-  try {
-    return parseProperties(plain).flatMap(({ key, value: raw, line }) => {
-      const place = `${source} line ${line}`;
-      if (!/^[A-Z_]+$/.test(key)) return [{ key, value: raw.trim(), place }];
-      const [, , quoted, bare = ''] = /^(?:(["'])(.*)\1\s*(?:#.*)?|(.*?)(?:\s#.*)?)$/s.exec(raw.trim()) ?? [];
-      const isLiteral = raw.startsWith("'");
-      const value = isLiteral
-        ? (quoted ?? bare)
-        : substituted((quoted ?? bare).replace(/\$([A-Z_]+)/g, '$${$1}'), known);
-      known.set(key, value);
-      if (!/(?:^|\s)-D/.test(value)) return [{ key, value: value.trim(), place }];
-      return flagsIn(value, place);
-    });
-  } catch (cause) {
-    if (cause instanceof MalformedEscape) throw new ConfigError(`${source} ${cause.message}`, { cause });
-    throw cause;
-  }
-}
-
-const VALUE_MAX = 4_096;
-
-/** Replaces each `${name}` that the same text defines. The result is bounded, since values can refer to each other. */
-function substituted(value: string, known: ReadonlyMap<string, string>): string {
-  let left = VALUE_MAX;
-  return value.replace(/\$\{([^{}]+)\}/g, (all, name: string) => {
-    const found = known.get(name) ?? all;
-    left -= found.length;
-    return left < 0 ? all : found;
-  });
-}
-
-function readElements(top: readonly XmlElement[], source: string): ParsedSettings {
+function readElements(top: readonly XmlElement[], { source, open }: Reading): ParsedSettings {
   const elements = [...top, ...top.flatMap(({ children }) => children)];
-  const zookeeper = elements.findLast(({ name }) => name === 'zookeeper');
-  if (zookeeper !== undefined) return readClickHouse(zookeeper, elements);
+  const clickHouse = readClickHouse(elements, open);
+  if (clickHouse !== null) return clickHouse;
   const registries = propertiesOfBeans(top);
-  if (registries.length > 0) return readClientKeys(registries);
+  if (registries.length > 0) return readClientKeys(withVariables(registries));
   const written = elements
     .filter(({ name }) => name === 'property')
     .map((property) => ({
@@ -211,12 +238,4 @@ function readElements(top: readonly XmlElement[], source: string): ParsedSetting
       `${source} contains neither a ClickHouse <zookeeper> element nor an HBase or Hadoop <property>`,
     );
   return readClientKeys(withVariables(written));
-}
-
-function withVariables(
-  written: readonly WrittenSetting[],
-  defaults: readonly WrittenSetting[] = [],
-): WrittenSetting[] {
-  const known = new Map([...defaults, ...written].map(({ key, value }) => [key, value]));
-  return written.map((each) => ({ ...each, value: substituted(each.value, known) }));
 }

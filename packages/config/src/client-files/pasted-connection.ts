@@ -1,9 +1,11 @@
 import { type ClientSettings, clientSettingsOf } from './client-settings.ts';
 import { readClientText } from './client-text.ts';
 import {
+  type ReadingStep,
   type SkippedSetting,
   skip,
   splitServers,
+  stepsOf,
   WHOLE_FILE,
   type WrittenSetting,
 } from './written-setting.ts';
@@ -13,6 +15,7 @@ export interface PastedConnection extends Pick<ClientSettings, 'isTls' | 'sasl' 
   readonly connect: string | null;
   /** `user:password`. */
   readonly digest: string | null;
+  readonly steps: readonly ReadingStep[];
 }
 
 /** `jute.maxbuffer` needs no field, because the dashboard tries what the servers accept. */
@@ -40,6 +43,7 @@ export async function readPastedConnection(text: string, wantsTls: boolean): Pro
     digest: keys.get('digest')?.value ?? null,
     isTls,
     sasl,
+    steps: stepsOf([...keys].flatMap(([key, each]) => (USED.includes(key) ? each : []))),
     skipped: [
       ...named.skipped,
       ...skipped.filter(isNew),

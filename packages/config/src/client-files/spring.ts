@@ -1,9 +1,12 @@
-import { ConfigError } from '../config-error.ts';
-import type { WrittenSetting } from './written-setting.ts';
+import { requireOneAddress, stepsOf, type WrittenSetting, withSteps } from './written-setting.ts';
 import type { XmlElement } from './xml.ts';
 
 /** Matches the application.yml of Spring or Dubbo, also as an indented excerpt. */
 export const SPRING_YAML = /^ *(?:spring|dubbo)(?:\.[\w.-]+)?:(?:\s|$)/m;
+
+/** Matches YAML in which an application keeps the address under a prefix of its own. */
+export const OWN_PREFIX_YAML =
+  /^ *(?:[\w.-]*(?:connect[-_]?string|server[-_]?lists):\s|[\w.-]*(?:zookeeper|zk|curator):[ \t]*\n(?:[ #].*\n|\n){0,12}? +(?:address|addr|hosts?|servers?|url|quorum): )/im;
 
 const REGISTRY_KEY = /^((?:spring\.)?dubbo\.(?:registry|registries\.[^.]+))\.(\w+)$/i;
 const SCHEME = /^([\w-]+):\/\//;
@@ -16,12 +19,6 @@ export function propertiesOfYaml(value: unknown, place: string, key = ''): Writt
   return Object.entries(value ?? {}).flatMap(([name, child]) =>
     propertiesOfYaml(child, place, key === '' ? name : `${key}.${name}`),
   );
-}
-
-/** Returns the profiles of an application.properties, which `#---` separates; none if the text has no such parts. */
-export function profilesOfProperties(text: string): string[] {
-  const parts = text.split(/^[#!]---$/m);
-  return parts.length > 1 && /^(?:spring|dubbo)\.[\w.-]+[ \t]*=/m.test(text) ? parts : [];
 }
 
 /** Returns the attributes of each `<dubbo:registry>` as properties, also inside a `<beans profile>`. */
@@ -55,13 +52,15 @@ export function withOneRegistry(written: readonly WrittenSetting[]): WrittenSett
     else registries.set(name, (registries.get(name) ?? new Map()).set(part, each));
   }
   const found = [...registries.values()].filter(isZooKeeper);
-  requireOneAddress(found.flatMap((parts) => parts.get('address')?.value.split('|') ?? []));
+  const addresses = found.flatMap((parts) => parts.get('address') ?? []);
+  requireOneAddress(
+    addresses.flatMap(({ key, value }) => value.split('|').map((each) => [key, each] as const)),
+  );
   return [
     ...others,
-    ...[...(found.find((parts) => parts.has('address')) ?? [])].map(([part, each]) => ({
-      ...each,
-      key: `dubbo.registry.${part}`,
-    })),
+    ...[...(found.find((parts) => parts.has('address')) ?? [])].map(([part, each]) =>
+      withSteps({ ...each, key: `dubbo.registry.${part}` }, part === 'address' ? stepsOf(addresses) : []),
+    ),
   ];
 }
 
@@ -69,13 +68,4 @@ function isZooKeeper(parts: ReadonlyMap<string, WrittenSetting>): boolean {
   const address = parts.get('address')?.value ?? '';
   const protocol = SCHEME.exec(address)?.[1] ?? parts.get('protocol')?.value ?? 'zookeeper';
   return /^(?:zookeeper|zk)$/i.test(protocol) && address.toUpperCase() !== 'N/A';
-}
-
-/** @throws ConfigError if the registries or profiles of a file have different addresses */
-export function requireOneAddress(addresses: readonly (string | undefined)[]): void {
-  const { size } = new Set(addresses.filter((each) => each !== undefined));
-  if (size > 1)
-    throw new ConfigError(
-      `${size} registries or profiles have different ZooKeeper addresses; keep only the one you want`,
-    );
 }

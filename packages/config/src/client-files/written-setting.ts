@@ -1,15 +1,55 @@
+import { ConfigError } from '../config-error.ts';
+import { withoutPasswords } from '../redact.ts';
+
 /** A key and its value, as a file or a variable has them. */
 export interface WrittenSetting {
   readonly key: string;
   readonly value: string;
   /** Such as `server.properties line 3`. */
   readonly place: string;
+  /** How the value was found, if the file does not state it directly. */
+  readonly steps?: readonly ReadingStep[];
+}
+
+/** A variable of the same file, the default of a variable, a Spring profile, another file, or an application's own key. */
+export interface ReadingStep {
+  readonly kind: 'variable' | 'default' | 'profile' | 'file' | 'key';
+  readonly name: string;
+}
+
+export function withSteps(setting: WrittenSetting, steps: readonly ReadingStep[] = []): WrittenSetting {
+  return steps.length === 0 ? setting : { ...setting, steps: [...(setting.steps ?? []), ...steps] };
+}
+
+/** Returns the steps that led to these settings, each once. */
+export function stepsOf(settings: Iterable<WrittenSetting>): ReadingStep[] {
+  const steps = [...settings].flatMap((each) => each.steps ?? []);
+  return [...new Map(steps.map((step) => [`${step.kind} ${step.name}`, step])).values()];
+}
+
+const STEP_TEXTS = {
+  variable: 'the variable',
+  default: 'the default of',
+  profile: 'the Spring profile',
+  file: 'the file',
+  key: 'the key',
+} as const;
+
+/** Says which address was chosen and how; null if the files state every setting directly. */
+export function chosenText(keys: ReadonlyMap<string, WrittenSetting>): string | null {
+  const steps = stepsOf(keys.values()).map(({ kind, name }) => `${STEP_TEXTS[kind]} ${name}`);
+  const connect = keys.get('connect');
+  const source = connect ?? [...keys.values()].find((each) => each.steps !== undefined);
+  if (steps.length === 0 || source === undefined) return null;
+  const address = connect === undefined ? '' : `${withoutPasswords(connect.value)}, based on `;
+  return `${source.place}: using ${address}${new Intl.ListFormat('en').format(steps)}`;
 }
 
 const REASONS = {
   unknown: 'unknown key',
   unsupported: 'Vivarium does not support this setting',
-  variable: 'its value comes from a variable or another file; enter the value directly',
+  variable: 'its value comes from a variable that the file does not define; enter the value directly',
+  otherFile: 'it was not found; put a copy beside this file, or pass it to --connect-config',
   ofServer: 'it is a server setting; give the client its own certificates or credentials',
   tlsOff: 'TLS is not enabled; set zookeeper.client.secure=true',
   turnedOff: 'another setting disables or overrides it',
@@ -53,6 +93,31 @@ export interface ParsedSettings {
   readonly variableAddress?: string;
   /** Servers of `connect` that are right only on the machine that the file is from, as the values of their settings. */
   readonly assumedLocal?: readonly WrittenSetting[];
+}
+
+export const connectOf = ({ settings }: ParsedSettings): string | undefined =>
+  new Map(settings).get('connect')?.value;
+/** A variable counts as an address of its own, because it can name any ensemble. */
+export const addressOf = (found: ParsedSettings): string | undefined =>
+  found.variableAddress ?? connectOf(found);
+
+const ADDRESSES_NAMED = 5;
+
+/** @throws ConfigError if the parts of a file, such as its registries or profiles, have different addresses */
+export function requireOneAddress(
+  parts: readonly (readonly [name: string, address: string | undefined])[],
+  fix = 'keep only the one you want',
+): void {
+  const names = new Map<string, string>();
+  for (const [name, address] of parts)
+    if (address !== undefined && !names.has(address)) names.set(address, name);
+  if (names.size < 2) return;
+  const named = [...names]
+    .slice(0, ADDRESSES_NAMED)
+    .map(([address, name]) => `${withoutPasswords(address)} (${name})`);
+  throw new ConfigError(
+    `the file has ${names.size} different ZooKeeper addresses: ${named.join(', ')}; ${fix}`,
+  );
 }
 
 /** Splits a connect string into a prefix such as `zookeeper://`, its servers, and its chroot or query. */

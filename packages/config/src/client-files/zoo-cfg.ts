@@ -1,6 +1,14 @@
 import { ConfigError } from '../config-error.ts';
+import { PLACEHOLDER } from '../java/placeholders.ts';
 import { isLoopback } from '../loopback.ts';
-import { hostAndPort, type ParsedSettings, skip, type WrittenSetting } from './written-setting.ts';
+import {
+  hostAndPort,
+  type ParsedSettings,
+  skip,
+  stepsOf,
+  type WrittenSetting,
+  withSteps,
+} from './written-setting.ts';
 
 const SERVER_LINE = /^server\.\d+$/i;
 const ZOO_CFG_KEYS = /^(?:(?:secure)?clientPort|dynamicConfigFile)$/i;
@@ -11,6 +19,13 @@ const STORE_KEYS = /^ssl\.(?:keyStore|trustStore)\.location$/i;
 
 export function isZooCfg(written: readonly WrittenSetting[]): boolean {
   return written.some(({ key }) => SERVER_LINE.test(key) || ZOO_CFG_KEYS.test(key));
+}
+
+/** Returns the file that has the server lines, unless the zoo.cfg has them itself. */
+export function dynamicFileOf(written: readonly WrittenSetting[]): string | undefined {
+  if (written.some(({ key }) => SERVER_LINE.test(key))) return undefined;
+  const dynamic = written.findLast(({ key }) => key.toLowerCase() === 'dynamicconfigfile');
+  return dynamic && unquoted(dynamic).value;
 }
 
 /** The addresses in a `server.N` line. */
@@ -52,7 +67,8 @@ export function readZooCfg(written: readonly WrittenSetting[], wantsTls: boolean
   for (const { clientHost, place } of local.slice(0, 1))
     skipped.push(skip({ key: clientHost, place }, 'loopback'));
   const dynamic = keys.get('dynamicconfigfile');
-  if (dynamic !== undefined && lines.length === 0) skipped.push(skip(dynamic, 'variable'));
+  if (dynamic !== undefined && lines.length === 0)
+    skipped.push(skip({ key: dynamic.value, place: dynamic.place }, 'otherFile'));
   const assumedLocal: WrittenSetting[] = [];
   const serverAt = (host: string, port: string, { key, place }: WrittenSetting): string => {
     if (!WILDCARDS.has(host)) return hostAndPort(host, port);
@@ -77,7 +93,10 @@ export function readZooCfg(written: readonly WrittenSetting[], wantsTls: boolean
   const first = lines[0] ?? common;
   if (first === undefined) return { settings: [], skipped };
   const { key, place } = secure ?? first;
-  const connect = ['connect', { key: first.key, place: first.place, value: servers.join(',') }] as const;
+  const value = servers.join(',');
+  if (PLACEHOLDER.test(value)) return { settings: [], skipped: [...skipped, skip(first, 'variable')] };
+  const steps = stepsOf([...lines, ...(common === undefined ? [] : [common])]);
+  const connect = ['connect', withSteps({ key: first.key, place: first.place, value }, steps)] as const;
   const tls = isTls ? [['client.secure', { key, place, value: 'true' }] as const] : [];
   return { settings: [connect, ...tls], skipped, assumedLocal };
 }

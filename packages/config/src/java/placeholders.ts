@@ -3,6 +3,10 @@ const DEPTH_MAX = 16;
 /** Most characters that one value may take from others, which can refer to each other. */
 const VALUE_MAX = 4_096;
 
+/** A shell's `${name:?message}` and `${name:+other}`, and lookups such as Kafka's `${env:NAME}` and `${file:PATH:KEY}`. */
+const NO_DEFAULT =
+  /^(?:[^:]*:[?+]|env:[A-Z_]|(?:file|dir|directory):.*[/:]|(?:sys|secrets|securepass|vault|configmaps):)/;
+
 export const PLACEHOLDER = /\$\{[^{}]+\}/;
 
 export interface Resolved {
@@ -24,9 +28,9 @@ export function resolvePlaceholders(text: string, known: ReadonlyMap<string, str
   let left = VALUE_MAX;
   const replacement = (inner: string, open: readonly string[]): string | undefined => {
     const [, name = '', fallback] = /^([^:{}]+)(?::[-=]?(.*))?$/s.exec(inner) ?? [];
-    const own = open.includes(name) ? undefined : known.get(name);
-    // In a shell, `${name:?message}` and `${name:+other}` have no default.
-    const found = own ?? (/^[^:]*:[?+]/.test(inner) ? undefined : fallback);
+    const isUnset = open.includes(name) || (known.get(name) === '' && /^[^:]*:[-=]/.test(inner));
+    const own = isUnset ? undefined : known.get(name);
+    const found = own ?? (NO_DEFAULT.test(inner) ? undefined : fallback);
     left -= (found?.length ?? 0) + 1;
     if (found === undefined || left < 0 || open.length > DEPTH_MAX) return undefined;
     (own === undefined ? defaults : variables).push(name);

@@ -2,6 +2,7 @@ import type { ConnectionOptions } from 'node:tls';
 import {
   type ClientText,
   checkKerberosFiles,
+  chosenText,
   clientSettingsOf,
   type DeclaredKerberos,
   readClientText,
@@ -21,7 +22,7 @@ export interface ClientSources {
   readonly connect?: string | undefined;
   /** Login from the Kerberos flags, which has priority over that in the files. */
   readonly kerberos?: DeclaredKerberos | undefined;
-  /** Receives one sentence for each setting that is not used. */
+  /** Receives one sentence for each setting that is not used, and one about an address that had to be derived. */
   readonly warn: (warning: string) => void;
 }
 
@@ -50,7 +51,7 @@ const OF_KERBEROS = /^(?:kerberos\.expected|server\.(?:principal|realm))$/;
 export async function loadClientConnection(sources: ClientSources): Promise<ClientParameters> {
   const { files, env = {}, connect, warn } = sources;
   const texts = flagTexts(env);
-  for (const file of files) texts.push(await readClientText(...clientFile(file)));
+  for (const file of files) texts.push(await readClientText(...clientFile(file), false, file));
   const { tls, requestTimeoutMs, kerberosService } = await loadConfigOf(texts);
   const { keys, sasl, kerberos, skipped } = clientSettingsOf([...namedJaas(texts), ...texts]);
   const isKerberos = kerberos !== null || sources.kerberos !== undefined;
@@ -73,6 +74,10 @@ export async function loadClientConnection(sources: ClientSources): Promise<Clie
     return OF_KERBEROS.test(name) && !isKerberos ? [{ key, place, why: 'noLogin' }] : [];
   });
   for (const each of [...skipped, ...unused]) warn(skippedText(each));
+  const chosen = chosenText(
+    new Map([...keys].filter(([name]) => name !== 'connect' || connect === undefined)),
+  );
+  if (chosen !== null) warn(chosen);
   return { connect: connect ?? keys.get('connect')?.value ?? null, options };
 }
 

@@ -37,6 +37,7 @@ export async function describePasted({ servers, isTls }: ReadConnectionBody): Pr
     isTls: pasted.isTls,
     digestUser: pasted.digest?.split(':', 1)[0] ?? null,
     saslUser: pasted.sasl?.username ?? null,
+    ...(pasted.steps.length > 0 && { steps: [...pasted.steps] }),
     skipped: [...new Map(pasted.skipped.map(({ key, why }) => [key, { key, why }])).values()],
     mistake: null,
   };

@@ -6,7 +6,7 @@ import css from './add-page.module.css';
 /** Shows what the server read in the pasted text, and which settings it will not use. */
 export function PasteSummary({ read }: { readonly read: ReadConnectionResult }) {
   const t = useAddTexts();
-  const { connect, isTls, digestUser, saslUser, skipped, mistake } = read;
+  const { connect, isTls, digestUser, saslUser, steps, skipped, mistake } = read;
   if (mistake !== null)
     return (
       <p className="soft" data-testid="understood">
@@ -17,6 +17,13 @@ export function PasteSummary({ read }: { readonly read: ReadConnectionResult }) 
     <dl className={css.understood} data-testid="understood">
       <dt className="label">{t('read.servers')}</dt>
       <dd className={connect === null ? undefined : 'mono'}>{connect ?? t('read.noServers')}</dd>
+      {steps === undefined ? null : (
+        <Row label={t('read.steps')}>
+          {steps.map(({ kind, name }) => (
+            <div key={`${kind} ${name}`}>{t(`step.${kind}`, { name })}</div>
+          ))}
+        </Row>
+      )}
       {isTls ? <Row label="TLS">{t('read.tls')}</Row> : null}
       {digestUser === null ? null : <Row label={t('read.digest')}>{digestUser}</Row>}
       {saslUser === null ? null : <Row label={t('read.sasl')}>{saslUser}</Row>}

@@ -1,0 +1,149 @@
+// biome-ignore-all lint/suspicious/noTemplateCurlyInString: the samples contain placeholders
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import {
+  chosenText,
+  clientSettingsOf,
+  isClientFile,
+  readClientText,
+  readPastedConnection,
+  skippedText,
+} from '../src/index.ts';
+
+function saved(files: Record<string, string>): string {
+  const folder = mkdtempSync(join(tmpdir(), 'derived-address-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
+  return folder;
+}
+
+/** Returns what a command says about the first of these files. */
+async function messagesOf(files: Record<string, string>): Promise<string[]> {
+  const folder = saved(files);
+  const [name, text] = Object.entries(files)[0]!;
+  expect(isClientFile(join(folder, name))).toBe(true);
+  const { keys, skipped } = clientSettingsOf([await readClientText(text, name, false, join(folder, name))]);
+  return [chosenText(keys) ?? [], skipped.map(skippedText)]
+    .flat()
+    .map((each) => each.replaceAll(join(folder, '/'), ''));
+}
+
+const profile = (name: string, port: number): string =>
+  `---\nspring:\n  config:\n    activate:\n      on-profile: ${name}\n  cloud:\n    zookeeper:\n      connect-string: zk:${port}\n`;
+const active = (name: string): string => `spring:\n  profiles:\n    active: ${name}\n`;
+const PROFILES = profile('sandbox', 1) + profile('live', 2);
+const METRIKA =
+  '<yandex>\n  <zookeeper-servers>\n    <node index="1"><host>zk</host><port>2</port></node>\n  </zookeeper-servers>\n</yandex>';
+const DYNAMIC = 'server.1=zk:16211:16221:participant;0.0.0.0:2\n';
+const includes = (path: string): string =>
+  `<yandex><include_from>${path}</include_from><zookeeper incl="zookeeper-servers" optional="true"/></yandex>`;
+
+it.each([
+  [
+    'dubbo:\n  registry:\n    address: zookeeper://${zk.host:zk}:${zk.port:2}',
+    'zookeeper://zk:2',
+    'the default of zk.host and the default of zk.port',
+  ],
+  [
+    'dubbo:\n  registries:\n    east:\n      address: zookeeper://${zk.east:zk}:2\n    west:\n      address: zookeeper://${zk.west:zk}:2',
+    'zookeeper://zk:2',
+    'the default of zk.east and the default of zk.west',
+  ],
+  [
+    '<beans><dubbo:registry address="zookeeper://${host:zk}:2"/></beans>',
+    'zookeeper://zk:2',
+    'the default of host',
+  ],
+  ['zk.addr=zk:2\ndubbo.registry.address=zookeeper://${zk.addr}', 'zookeeper://zk:2', 'the variable zk.addr'],
+  ['zookeeper.connect=${zk.all}\nzk.all=${ZK:zk}:2', 'zk:2', 'the variable zk.all and the default of ZK'],
+  ['ZK_PORT=2\nZK_HOST="zk:$ZK_PORT"', 'zk:2', 'the variable ZK_PORT'],
+  ['ZK1=${FIRST:-zk}\nZK_HOST="$ZK1:2"', 'zk:2', 'the variable ZK1 and the default of FIRST'],
+  [active('live') + PROFILES, 'zk:2', 'the Spring profile live'],
+  [active('${ENV:live}') + PROFILES, 'zk:2', 'the Spring profile live and the default of ENV'],
+  [
+    'spring.profiles.active=live\nzookeeper.connect=zk:1\n#---\nspring.profiles=live\nzookeeper.connect=zk:2',
+    'zk:2',
+    'the Spring profile live',
+  ],
+  ['serverLists=zk:2\nnamespace=jobs', 'zk:2', 'the key serverLists'],
+  [METRIKA, 'zk:2', 'the key <zookeeper-servers>'],
+  [
+    '<zookeeper><node><host from_env="H" replace="replace">zk</host></node></zookeeper>',
+    'zk:2181',
+    'the default of H',
+  ],
+  [
+    'registry:\n  type: zookeeper\n  zookeeper:\n    connect-string: zk:2',
+    'zk:2',
+    'the key registry.zookeeper.connect-string',
+  ],
+  ['spring:\n  application:\n    name: a\nzookeeper:\n  address: zk:2', 'zk:2', 'the key zookeeper.address'],
+])('follows %j to its address, and says how', async (text, connect, how) => {
+  vi.stubEnv('ZK', 'elsewhere');
+  onTestFinished(() => void vi.unstubAllEnvs());
+  for (const form of [text, `\ufeff${text.replaceAll('\n', '\r\n')}\r\n`]) {
+    const messages = await messagesOf({ file: form });
+    expect(messages.map((each) => each.replace(/^.*?: /, ''))).toEqual([`using ${connect}, based on ${how}`]);
+    expect(await readPastedConnection(form, false)).toMatchObject({ connect, skipped: [] });
+  }
+});
+
+it.each([
+  [
+    { 'zoo.cfg': 'dynamicConfigFile=zoo.cfg.dynamic', 'zoo.cfg.dynamic': DYNAMIC },
+    'the file zoo.cfg.dynamic',
+  ],
+  [{ 'zoo.cfg': 'dynamicConfigFile=/no/such/zoo.dynamic', 'zoo.dynamic': DYNAMIC }, 'the file zoo.dynamic'],
+  [{ 'config.xml': includes('metrika.xml'), 'metrika.xml': METRIKA }, 'the file metrika.xml'],
+  [
+    {
+      'app.yml': `${active('live')}zookeeper.connect: zk:1`,
+      'app-live.properties': 'zookeeper.connect=zk:2',
+    },
+    'the file app-live.properties and the Spring profile live',
+  ],
+])('follows the include in %j', async (files, how) => {
+  expect(await messagesOf(files)).toEqual([expect.stringContaining(`using zk:2, based on ${how}`)]);
+});
+
+it('asks for an included file by name instead of opening it for pasted text', async () => {
+  const folder = saved({ dynamic: DYNAMIC, metrika: METRIKA });
+  const [dynamic, metrika] = ['dynamic', 'metrika'].map((name) => join(folder, name).replaceAll('\\', '/'));
+  expect(await readPastedConnection(`dynamicConfigFile=${dynamic}`, false)).toMatchObject({
+    connect: null,
+    skipped: [{ key: dynamic, why: 'otherFile' }],
+  });
+  await expect(readPastedConnection(includes(metrika!), false)).rejects.toThrow(
+    `<zookeeper-servers> in ${metrika}`,
+  );
+  for (const both of [`dynamicConfigFile=a\n${DYNAMIC}`, includes('a') + METRIKA])
+    expect((await readPastedConnection(both, false)).connect).toBe('zk:2');
+});
+
+it.each(['${ZK}', '${env:ZK}', '${file:/a.properties:zk}', '${ZK:?required}', '${zookeeper.connect}'])(
+  'takes no address from %s',
+  async (value) => {
+    expect(await readPastedConnection(`zookeeper.connect=${value}`, false)).toMatchObject({
+      connect: null,
+      skipped: [{ why: 'variable' }],
+    });
+  },
+);
+
+it.each([
+  ['dataDir={{ dir }}\nclientPort={{ port }}', 'file line 2: this is an unfilled template'],
+  [
+    '{% for h in hosts %}\nserver.{{ loop.index }}={{ h }}:2888:3888\n{% endfor %}\nclientPort=2181',
+    'unfilled template',
+  ],
+  ['dubbo:\n  registry:\n    address: {{ .Values.zk }}', 'file line 3: this is an unfilled template'],
+  ['#!/bin/sh\ncd /opt\nbin/kafka-topics.sh --zookeeper zk:2181', 'is a shell script'],
+  [PROFILES, 'zk:1 (profile sandbox), zk:2 (profile live); choose a profile with spring.profiles.active'],
+  [active('test') + PROFILES, 'the active profile test has no ZooKeeper address'],
+  ['a.zk.address=zk:1\nb.zk.address=zk:2', 'zk:1 (a.zk.address), zk:2 (b.zk.address)'],
+  ['<zookeeper from_zk="/servers"/>', 'enter the value directly'],
+])('names the cause when it refuses %j', async (text, message) => {
+  await expect(messagesOf({ file: text })).rejects.toThrow(message);
+});
