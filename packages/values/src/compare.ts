@@ -1,6 +1,7 @@
 import { decode } from './chain.ts';
 import { utf8 } from './charsets.ts';
 import { isText } from './detect.ts';
+import { textWithControlsOf } from './formats.ts';
 import { hexDump } from './hex.ts';
 import { layOutJson } from './json/json-layout.ts';
 import { type Bytes, isSame } from './layer.ts';
@@ -40,7 +41,7 @@ function unpacked(stored: Bytes): { readonly content: Bytes; readonly steps: rea
 }
 
 function textsOf(a: Bytes, b: Bytes): Pick<Comparison, 'before' | 'after' | 'isHex'> {
-  const isHex = !isText(a) || !isText(b);
+  const isHex = [a, b].some((each) => !isText(each) && textWithControlsOf(each) === null);
   const textOf = (bytes: Bytes): string => (isHex ? hexDump(bytes) : (utf8.decode(bytes) ?? ''));
   return { before: textOf(a), after: textOf(b), isHex };
 }

@@ -19,12 +19,26 @@ export const languageOf = (format: Format): Language | null =>
 
 export function guessFormat(bytes: Uint8Array): Format {
   if (bytes[0] === 0xac && bytes[1] === 0xed) return 'java';
-  if (!isText(bytes)) return readProtobuf(bytes) === null ? 'hex' : 'protobuf';
+  if (!isText(bytes)) {
+    if (readProtobuf(bytes) !== null) return 'protobuf';
+    return textWithControlsOf(bytes) === null ? 'hex' : 'text';
+  }
   const text = utf8.decode(bytes) ?? '';
   const start = text.trimStart();
   if (/^[[{"]/.test(start) && isJson(text)) return 'json';
   if (/^<(\?xml|!--|!DOCTYPE|[A-Za-z_][\w:.-]*[\s/>])/.test(start) && /<\/|\/>/.test(text)) return 'xml';
   return text.length > LOOKED_AT_MAX ? 'text' : ofLines(text);
+}
+
+/** Returns a value that is text apart from a few control characters, such as separators; null for any other. */
+export function textWithControlsOf(bytes: Uint8Array): string | null {
+  // A NUL or a leading control character is typical of a length or a type field.
+  if (bytes.includes(0) || (bytes[0] ?? 0) < 9) return null;
+  const controls = bytes.reduce(
+    (n, byte) => n + Number(byte < 32 && byte !== 9 && byte !== 10 && byte !== 13),
+    0,
+  );
+  return 2 * controls > bytes.length || readProtobuf(bytes) !== null ? null : utf8.decode(bytes);
 }
 
 function ofLines(text: string): Format {

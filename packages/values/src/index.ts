@@ -3,7 +3,7 @@ export { gbk, latin1, utf8 } from './charsets.ts';
 export { compareValues } from './compare.ts';
 export { isGzip, isZlib, openGzip, openZlib } from './deflate.ts';
 export { isText } from './detect.ts';
-export { FORMATS, type Format, type Language, languageOf } from './formats.ts';
+export { FORMATS, type Format, type Language, languageOf, textWithControlsOf } from './formats.ts';
 export { guessCharset } from './guess-charset.ts';
 export { asciiOf, bytesOfHex, HEX_LINE_BYTES, hexOf, integersOf } from './hex.ts';
 export { javaOutline } from './java-outline.ts';

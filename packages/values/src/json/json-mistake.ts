@@ -15,6 +15,22 @@ export function jsonMistake(text: string): number | null {
   return tokens.ends.at(-1) ?? 0;
 }
 
+/** Returns the first key that an object of valid JSON has twice. Most parsers silently use the last entry. */
+export function repeatedKeyIn(text: string): { readonly key: string; readonly at: number } | null {
+  const tokens = new JsonTokens(text);
+  const open: Set<string>[] = [];
+  for (const [index, at] of tokens.starts.entries()) {
+    if (text[at] === '{') open.push(new Set());
+    else if (text[at] === '}') open.pop();
+    else if (text[tokens.starts[index + 1] ?? -1] === ':') {
+      const key: string = JSON.parse(tokens.token(index));
+      if (open.at(-1)?.has(key)) return { key, at };
+      open.at(-1)?.add(key);
+    }
+  }
+  return null;
+}
+
 /** Returns what must follow a token; null if the token is not the one expected. */
 function after(tokens: JsonTokens, at: number, expected: ExpectedToken): ExpectedToken | null {
   const token = tokens.token(at);

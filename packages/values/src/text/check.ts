@@ -1,5 +1,5 @@
 import type { Language } from '../formats.ts';
-import { jsonMistake } from '../json/json-mistake.ts';
+import { jsonMistake, repeatedKeyIn } from '../json/json-mistake.ts';
 import type { Problem } from './problem.ts';
 
 /** Returns the first mistake of a text; null if it has none. Throws if the text is nested too deeply for the parser. */
@@ -32,7 +32,9 @@ export function brokenBy(check: Check, before: string, after: string): Problem |
 
 function checkJson(text: string): Problem | null {
   const at = jsonMistake(text);
-  return at === null ? null : { cause: 'syntax', at, detail: '' };
+  if (at !== null) return { cause: 'syntax', at, detail: '' };
+  const repeated = repeatedKeyIn(text);
+  return repeated && { cause: 'duplicate', at: repeated.at, detail: repeated.key };
 }
 
 /** Java refuses only a malformed `\uXXXX`. It accepts a repeated key and a bare word, which are rarely meant. */

@@ -51,7 +51,7 @@ describe('the check before saving', () => {
     ],
     ['xml', '<!DOCTYPE a SYSTEM "a.dtd"><a>&declared;</a>'],
     ['xml', ENTITIES],
-    ['json', '\ufeff{"a": [], "a": {}}\r\n'],
+    ['json', '\ufeff{"a": [], "b": {}}\r\n'],
     ['properties', '! c \\u\na=\\u00fc\\\\user\nb\\ c: 1\nd e\nempty=\nlong=\\u00\\\r\n  fc\n\nend=\\'],
   ])('accepts the %s of case %#', async (language, text) => {
     expect(await broken(language, text)).toBeNull();

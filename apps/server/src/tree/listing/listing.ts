@@ -12,7 +12,7 @@ import {
   SELECTED_NAMES_MAX,
 } from '@vivarium/contract';
 import { compareNames, containsOrFits, hex64, joinPath, nameMatcher, type Stat } from '@vivarium/jute';
-import { gbk, guessCharset } from '@vivarium/values';
+import { gbk, guessCharset, textWithControlsOf } from '@vivarium/values';
 import type { MaskPredicate } from '../masked-tree.ts';
 import { isSession } from '../node-kind.ts';
 import { ChangeTimes } from './change-times.ts';
@@ -310,10 +310,11 @@ export function previewOf(value: Uint8Array, { dataLength }: Stat): Pick<Listing
   return lines > 1 ? { text, lines } : { text };
 }
 
-/** Returns the beginning of a value; null unless it is UTF-8 or GBK without control characters. */
+/** Returns the beginning of a value; null unless it is text in UTF-8 or GBK. */
 export function beginningOf(value: Uint8Array): string | null {
   const start = value.subarray(0, SHOWN_BYTES);
-  if (start.some((byte) => byte < 9 || (byte > 13 && byte < 32))) return null;
+  const hasControls = start.some((byte) => byte < 9 || (byte > 13 && byte < 32));
+  if (hasControls && textWithControlsOf(value) === null) return null;
   try {
     // As a stream, the decoder accepts a character that the cut has split.
     return new TextDecoder('utf-8', { fatal: true }).decode(start, { stream: start.length === SHOWN_BYTES });

@@ -1,5 +1,13 @@
 import type { PlanRow, PlanValue } from '@vivarium/contract';
-import { contentOf, type DiffRow, diffSections, isText, latin1, utf8 } from '@vivarium/values';
+import {
+  contentOf,
+  type DiffRow,
+  diffSections,
+  isText,
+  latin1,
+  textWithControlsOf,
+  utf8,
+} from '@vivarium/values';
 import { bytesOfBase64 } from '../http/bytes.ts';
 
 /** Unchanged characters that a shortened line keeps on each side of a change. */
@@ -16,7 +24,7 @@ export function textsOf({
     const content = isText(bytes) ? bytes : (contentOf(bytes) ?? bytes);
     if (isText(content)) return utf8.decode(content);
     // A replace changes only texts, although it may not know their character set.
-    return replacements === undefined ? null : latin1.decode(bytes);
+    return replacements === undefined ? textWithControlsOf(content) : latin1.decode(bytes);
   };
   const [before, after] = whole
     ? [whole.before, whole.after].map(decoded)
