@@ -3,7 +3,10 @@ import { wordOf } from './four-letter.ts';
 const isSpace = (char: string | undefined): boolean => char !== undefined && ' \t\v\f'.includes(char);
 const endsLine = (char: string | undefined): boolean => char === '\n' || char === '\r';
 
-/** Splits text into commands, one per line. A line break inside quotes does not end the command. */
+/**
+ * Splits text into commands, one per line, and skips lines that begin with `#`.
+ * A line break inside quotes does not end the command.
+ */
 export function commandsOf(text: string): string[] {
   const commands: string[] = [];
   let start = 0;
@@ -15,7 +18,10 @@ export function commandsOf(text: string): string[] {
       index += 1;
       start = index;
     } else if (isSpace(char)) index += 1;
-    else if (char === '"' || char === "'") {
+    else if (char === '#' && text.slice(start, index).trim() === '') {
+      while (index < text.length && !endsLine(text[index])) index += 1;
+      start = index;
+    } else if (char === '"' || char === "'") {
       const end = text.indexOf(char, index + 1);
       index = end < 0 ? index + 1 : end + 1;
     } else while (index < text.length && !isSpace(text[index]) && !endsLine(text[index])) index += 1;

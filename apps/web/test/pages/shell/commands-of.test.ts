@@ -19,6 +19,17 @@ describe('commands in pasted text', () => {
     expect(commandsOf('  ls /  ')).toEqual(['  ls /  ']);
     expect(commandsOf('\n \n')).toEqual([]);
   });
+
+  it('skips comment lines, but keeps a # in a command or in quotes', () => {
+    const script =
+      '# seed\ncreate /shop2 a\n\n  # a "child\ncreate /shop2/x "b c"\nset /a #1\nset /b "x\n# y"\n#';
+    expect(commandsOf(script)).toEqual([
+      'create /shop2 a',
+      'create /shop2/x "b c"',
+      'set /a #1',
+      'set /b "x\n# y"',
+    ]);
+  });
 });
 
 it('a shell command counts as a read only if it needs no right but viewing', () => {
