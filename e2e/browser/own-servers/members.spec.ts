@@ -57,3 +57,33 @@ test('without reconfigEnabled the page shows what to write into zoo.cfg, and fol
     await ensemble.end();
   }
 });
+
+test('a voter becomes an observer, and the page then advises making it a voter again @release', async ({
+  page,
+}) => {
+  const ensemble = await startEnsemble({
+    members: ['vivarium', 'vivarium', 'vivarium'],
+    config: { reconfigEnabled: 'true', skipACL: 'yes' },
+    label: 'roles',
+  });
+  const vivarium = await Vivarium.connectedTo(ensemble.address);
+  const changeRole = async (change: string, step: string) => {
+    await page.getByRole('button', { name: 'Change members' }).click();
+    await page.getByRole('menuitem', { name: change }).click();
+    await page.getByRole('combobox', { name: 'Member' }).selectOption('1');
+    await page.getByTestId(step).getByRole('button', { name: 'Continue…' }).click();
+    await page.getByLabel('Type /zookeeper to confirm').fill('/zookeeper');
+    await page.getByRole('button', { name: 'Change the members' }).click();
+    await expect(page.getByTestId(step)).toHaveAttribute('data-done', 'true');
+  };
+  try {
+    await vivarium.open(page, '/c/local/ensemble');
+    await changeRole('Make observer', 'step-observe');
+    await expect(page.getByText(/cannot lose any voter\. To make the observer \S+ a voter/)).toBeVisible();
+    await changeRole('Make voter', 'step-vote');
+    await expect(page.getByTestId('margin')).toHaveText('The ensemble can lose 1 voter.');
+  } finally {
+    await vivarium.discard();
+    await ensemble.end();
+  }
+});

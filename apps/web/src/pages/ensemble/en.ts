@@ -62,7 +62,9 @@ export const en = {
   'reason.syncing': ({ name }) => `${name} is still syncing and does not count toward the quorum yet.`,
   'reason.leaders': ({ names }) => `More than one leader: ${names}.`,
   'reason.evenVoters': ({ voters: n, fewer, spare }) =>
-    `${n} voters are no safer than ${fewer}: either way, the ensemble can lose only ${voters(spare)}. Add a voter, or turn a voter into an observer.`,
+    `${n} voters are no safer than ${fewer}: either way, the ensemble ${Number(spare) === 0 ? 'cannot lose any voter' : `can lose only ${voters(spare)}`}.`,
+  'reason.promote': ({ name }) => `To make the observer ${name} a voter, use Change members.`,
+  'reason.addVoter': 'To add a voter, use Change members.',
   'reason.sidTwice': ({ sid, address }) =>
     `Two servers are using ID ${sid}; one of them reports the address ${address}. Check the myid files.`,
   'reason.sidTwiceSilent': ({ sid }) => `Two servers are using ID ${sid}. Check the myid files.`,

@@ -2,6 +2,7 @@ import type { EnsembleView, Finding, ReasonView } from '@vivarium/contract';
 import { isAnswering, isDownUnlessRestarted, isPartlySeen } from '@vivarium/timeline';
 import type { Explain } from '../../shared/i18n/language.ts';
 import { nameOfMember } from '../../shared/member/appearance.ts';
+import { hasCapability } from '../../shared/stores/capabilities.ts';
 import type { EnsembleTranslate } from './en.ts';
 
 /** Rules whose findings this page states from the members' status, without the rules' grace period. */
@@ -86,7 +87,10 @@ function ofReason(
   switch (reason.kind) {
     case 'evenVoters': {
       const { voters } = reason;
-      return t('reason.evenVoters', { voters, fewer: voters - 1, spare: Math.ceil(voters / 2) - 1 });
+      const fact = t('reason.evenVoters', { voters, fewer: voters - 1, spare: Math.ceil(voters / 2) - 1 });
+      if (!hasCapability(ensemble, 'reconfig')) return fact;
+      const observer = ensemble.members.find(({ role }) => role === 'observer');
+      return `${fact} ${observer ? t('reason.promote', { name: observer.name }) : t('reason.addVoter')}`;
     }
     case 'sidTwice':
       return reason.address === null

@@ -56,7 +56,9 @@ export const zh: Record<keyof typeof en, Message> = {
   'reason.syncing': ({ name }) => `${name} 仍在同步，暂不计入多数派。`,
   'reason.leaders': ({ names }) => `有不止一个 leader：${names}。`,
   'reason.evenVoters': ({ voters, fewer, spare }) =>
-    `${voters} 个投票成员并不比 ${fewer} 个更能容错：都只能容忍 ${spare} 个故障。请增加一个投票成员，或把其中一个改为 observer。`,
+    `${voters} 个投票成员并不比 ${fewer} 个更能容错：${Number(spare) === 0 ? '都不能容忍任何故障' : `都只能容忍 ${spare} 个故障`}。`,
+  'reason.promote': ({ name }) => `可通过“变更成员”把 observer ${name} 改为投票成员。`,
+  'reason.addVoter': '可通过“变更成员”添加一个投票成员。',
   'reason.sidTwice': ({ sid, address }) =>
     `有两台服务器使用 ID ${sid}，其中一台报告的地址是 ${address}。请检查 myid 文件。`,
   'reason.sidTwiceSilent': ({ sid }) => `有两台服务器使用 ID ${sid}。请检查 myid 文件。`,

@@ -27,7 +27,7 @@ export const validateOverviewSearch = searchValidator({ sel: path, as: oneOf('li
 export type OverviewSearch = ReturnType<typeof validateOverviewSearch>;
 
 /** Kinds of membership change that the user can plan. */
-export const MEMBER_CHANGES = ['replace', 'add', 'remove'] as const;
+export const MEMBER_CHANGES = ['replace', 'add', 'remove', 'promote', 'demote'] as const;
 
 /** State of the Ensemble page: the selected member and its panel, and a planned change with its old and new member. */
 export const validateEnsembleSearch = searchValidator({
@@ -39,6 +39,8 @@ export const validateEnsembleSearch = searchValidator({
   change: oneOf(...MEMBER_CHANGES),
   old: integer,
   id: integer,
+  /** Set if the new member is to stay an observer. */
+  role: oneOf('observer'),
   /** Host, quorum port and election port of the new member. */
   server: text,
   /** Client port of the new member, with or without a host. */

@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { changeOf } from '../../../src/pages/ensemble/change/change-form.tsx';
 import { marginOf, planOf, readConfiguration, votersAfter } from '../../../src/pages/ensemble/change/plan.ts';
+import type { EnsembleSearch } from '../../../src/shared/url/page-search.ts';
 
 const THREE = [1, 2, 3].map((id) => `server.${id}=zk${id}:2888:3888:participant;0.0.0.0:2181`);
 const OBSERVER = 'server.9=zk9:2888:3888:observer;0.0.0.0:2181';
@@ -43,6 +45,26 @@ describe('the plan of a change of the members', () => {
       [0, 1],
       [1, 1],
     ]);
+  });
+
+  it.each<[EnsembleSearch, string[], number]>([
+    [{ change: 'promote', id: '9' }, ['vote server.9=zk9:2888:3888:participant;0.0.0.0:2181'], 4],
+    [{ change: 'demote', id: '3' }, ['observe server.3=zk3:2888:3888:observer;0.0.0.0:2181'], 2],
+    [{ change: 'demote', id: '9' }, [], 3],
+    [{ change: 'promote', id: '3' }, [], 3],
+    [{ change: 'add', id: '9', role: 'observer' }, [], 3],
+    [
+      { change: 'add', id: '4', server: 'zk4:2888:3888:observer', client: '2181' },
+      ['start null', `join ${NEW}:observer;2181`],
+      3,
+    ],
+  ])('gives a member the role that the form %j asks for', (form, remaining, voters) => {
+    const configuration = configured(...THREE, OBSERVER);
+    const steps = planOf(configuration, changeOf(form, configuration)!, ALL);
+    expect(steps.flatMap(({ kind, joining, isDone }) => (isDone ? [] : `${kind} ${joining}`))).toEqual(
+      remaining,
+    );
+    expect(steps.at(-1)?.voters).toBe(voters);
   });
 
   it('replaces an observer with an observer', () => {

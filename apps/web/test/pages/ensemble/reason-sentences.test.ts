@@ -61,7 +61,7 @@ describe('explanation of the ensemble’s state', () => {
       ],
     };
     expect(reasonSentences({ ...given, standing }, say, explain)).toEqual([
-      '4 voters are no safer than 3: either way, the ensemble can lose only 1 voter. Add a voter, or turn a voter into an observer.',
+      '4 voters are no safer than 3: either way, the ensemble can lose only 1 voter.',
       'Two servers are using ID 3. Check the myid files.',
       'The configurations disagree about server 3: no server line on zk-2, but h:1:2 on zk-1, zk-3.',
       'No connection between zk-1, zk-3 and the member at 10.0.0.7: its certificate has expired.',

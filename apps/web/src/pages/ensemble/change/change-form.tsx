@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from 'react';
 import { SegmentedControl } from '../../../shared/ui/button.tsx';
-import { Field, type FieldProps, Select } from '../../../shared/ui/field.tsx';
+import { Checkbox, Field, type FieldProps, Select } from '../../../shared/ui/field.tsx';
 import { Pane } from '../../../shared/ui/pane.tsx';
 import { type EnsembleSearch, MEMBER_CHANGES } from '../../../shared/url/page-search.ts';
 import { useMembersTexts } from './en.ts';
@@ -11,6 +11,8 @@ import type { MemberSwap, ServerConfiguration } from './plan.ts';
 const AT = /^(\[.+\]|[^:\s,;]+):\d{1,5}:\d{1,5}$/;
 /** Client port, with or without a host. */
 const CLIENT = /^((\[.+\]|[^:\s,;]+):)?\d{1,5}$/;
+/** The role at the end of an address that was copied from a server line. */
+const ROLE = /:(observer|participant)$/;
 
 interface ChangeFormProps {
   readonly search: EnsembleSearch;
@@ -37,7 +39,19 @@ export function ChangeForm({ search, configuration, end, onGo }: ChangeFormProps
           options={MEMBER_CHANGES.map((value) => ({ value, text: t(`change.${value}`) }))}
           onChoose={(value) => onGo({ change: value })}
         />
-        {change === undefined || change === 'add' ? null : (
+        {isRoleChange(search) ? (
+          <Select label={t('member')} value={id} onChoose={(chosen) => onGo({ id: chosen })}>
+            <option value="">{t('choose')}</option>
+            {servers
+              .filter((each) => each.isVoter === (change === 'demote') || each === known)
+              .map((each) => (
+                <option key={each.id} value={`${each.id}`}>
+                  {`${each.id} · ${each.at}`}
+                </option>
+              ))}
+          </Select>
+        ) : null}
+        {change !== 'remove' && change !== 'replace' ? null : (
           <Select label={t('old')} value={old} onChoose={(chosen) => onGo({ old: chosen })}>
             <option value="">{t('choose')}</option>
             {/* Keep the selected member as an option after it has left the ensemble. */}
@@ -72,6 +86,19 @@ export function ChangeForm({ search, configuration, end, onGo }: ChangeFormProps
             )}
           </>
         ) : null}
+        {change === 'add' && !isByHand(configuration) && !known?.isVoter ? (
+          <Checkbox
+            className="check"
+            checked={staysObserver(search)}
+            disabled={ROLE.test(server)}
+            onCheck={(isOn) => onGo({ role: isOn ? 'observer' : undefined })}
+          >
+            {t('staysObserver')}
+          </Checkbox>
+        ) : null}
+        {joins && known === undefined && server !== '' && !AT.test(addressOf(search, configuration)) ? (
+          <p className="soft">{t('badAt')}</p>
+        ) : null}
         {joins && known !== undefined ? (
           <p className="soft">{t(known.isVoter ? 'known.voter' : 'known.observer', { id })}</p>
         ) : null}
@@ -95,10 +122,29 @@ export function isByHand({ version }: ServerConfiguration): boolean {
   return version === '0';
 }
 
+export const isRoleChange = ({ change }: EnsembleSearch): boolean =>
+  change === 'promote' || change === 'demote';
+
+function staysObserver({ change, role, server = '' }: EnsembleSearch): boolean {
+  return change === 'add' && (ROLE.exec(server)?.[1] ?? role) === 'observer';
+}
+
+/** Returns the new member's address, without a role that the steps can honor. */
+function addressOf({ change, server = '' }: EnsembleSearch, configuration: ServerConfiguration): string {
+  return change === 'add' && !isByHand(configuration) ? server.replace(ROLE, '') : server;
+}
+
 /** Returns the membership change that the form describes; null while a required field is missing or invalid. */
 export function changeOf(search: EnsembleSearch, configuration: ServerConfiguration): MemberSwap | null {
-  const { change, server: at = '', client = '' } = search;
+  const { change, client = '' } = search;
   const { servers } = configuration;
+  if (isRoleChange(search)) {
+    const next = servers.find((each) => search.id === `${each.id}`);
+    if (next === undefined || isByHand(configuration)) return null;
+    return { old: null, next, isObserver: change === 'demote', isRoleOnly: true };
+  }
+  const at = addressOf(search, configuration);
+  const isObserver = staysObserver(search) && !isByHand(configuration);
   const old = change === 'add' || search.old === undefined ? null : Number(search.old);
   if (change === undefined || (change !== 'add' && old === null)) return null;
   if (change === 'remove') return { old, next: null };
@@ -111,10 +157,12 @@ export function changeOf(search: EnsembleSearch, configuration: ServerConfigurat
     // if the old member has already left the configuration.
     const isFree = !server.isVoter || !servers.some((each) => each.id === old);
     // Without `reconfigEnabled`, no steps turn an observer into a voter.
-    return isFree && (server.isVoter || !byHand) ? { old, next: server } : null;
+    return isFree && (server.isVoter || !byHand)
+      ? { old, next: server, isObserver: isObserver && !server.isVoter }
+      : null;
   }
   // Without `reconfigEnabled`, the form needs no client port, because that port is set in the server's own zoo.cfg.
   const isWhole = AT.test(at) && (byHand || CLIENT.test(client));
   if (Number.isNaN(id) || id > 255 || !isWhole) return null;
-  return { old, next: { id, at, client: byHand ? null : client } };
+  return { old, next: { id, at, client: byHand ? null : client }, isObserver };
 }

@@ -9,7 +9,7 @@ import { everyWhileSeen } from '../../../shared/stores/while-seen.ts';
 import { IconButton } from '../../../shared/ui/button.tsx';
 import { Pane } from '../../../shared/ui/pane.tsx';
 import type { EnsembleSearch } from '../../../shared/url/page-search.ts';
-import { ChangeForm, changeOf, isByHand } from './change-form.tsx';
+import { ChangeForm, changeOf, isByHand, isRoleChange } from './change-form.tsx';
 import { useMembersTexts } from './en.ts';
 import { HandSteps } from './hand-steps.tsx';
 import { memberStates } from './member-states.ts';
@@ -21,6 +21,7 @@ const READ_EVERY_MS = 4_000;
 export const EMPTY_FORM: EnsembleSearch = {
   old: undefined,
   id: undefined,
+  role: undefined,
   server: undefined,
   client: undefined,
   since: undefined,
@@ -79,7 +80,9 @@ export function ChangePanes({ ensemble, search, onGo }: ChangePanesProps) {
       <ChangeForm search={search} configuration={configuration} end={close} onGo={go} />
       <Pane title={t('steps')}>
         {change === null ? (
-          <p className="note">{t('fill')}</p>
+          <p className="note">
+            {t(isRoleChange(search) && isByHand(configuration) ? 'role.byHand' : 'fill')}
+          </p>
         ) : (
           <>
             <EvenVoters configuration={configuration} change={change} />

@@ -23,6 +23,10 @@ export interface ServerConfiguration {
 export interface MemberSwap {
   readonly old: number | null;
   readonly next: Omit<Server, 'isVoter'> | null;
+  /** Set if `next` is to be an observer. It may be a voter now. */
+  readonly isObserver?: boolean;
+  /** Set if `next` is a member already, and only its role changes. */
+  readonly isRoleOnly?: boolean;
 }
 
 /**
@@ -30,10 +34,11 @@ export interface MemberSwap {
  * - `start`, `stop`: the user starts or stops a server by hand.
  * - `join`: the new server joins as an observer, which copies the data and has no vote.
  * - `vote`: the new server gets a vote; the old one leaves with the same change.
+ * - `observe`: a voter becomes an observer.
  * - `leave`: the old server leaves.
  */
 export interface ReconfigStep extends QuorumMargins {
-  readonly kind: 'start' | 'join' | 'vote' | 'leave' | 'stop';
+  readonly kind: 'start' | 'join' | 'vote' | 'observe' | 'leave' | 'stop';
   readonly isDone: boolean;
   /** Arguments of `reconfig`; both are null for manual steps. */
   readonly joining: string | null;
@@ -61,12 +66,13 @@ export function votersOf(servers: readonly Server[]): number[] {
 }
 
 /** Returns the ids of the voters after a change. A server that replaces an observer does not get a vote. */
-export function votersAfter(servers: readonly Server[], { old, next }: MemberSwap): number[] {
+export function votersAfter(servers: readonly Server[], { old, next, isObserver }: MemberSwap): number[] {
   const leaver = servers.find(({ id }) => id === old);
   const joined = servers.find(({ id }) => id === next?.id);
   const rest = votersOf(servers).filter((id) => id !== old && id !== next?.id);
   // If the old member has already left, the new one keeps its current role.
-  const getsVote = next !== null && (leaver?.isVoter ?? (old === null || joined?.isVoter !== false));
+  const getsVote =
+    next !== null && !isObserver && (leaver?.isVoter ?? (old === null || joined?.isVoter !== false));
   return getsVote ? [...rest, next.id] : rest;
 }
 
@@ -79,21 +85,22 @@ export function votersAfter(servers: readonly Server[], { old, next }: MemberSwa
  */
 export function planOf(
   { servers }: ServerConfiguration,
-  { old, next }: MemberSwap,
+  change: MemberSwap,
   inSync: ReadonlySet<number>,
 ): ReconfigStep[] {
+  const { old, next } = change;
   const now = votersOf(servers);
   const leaver = servers.find(({ id }) => id === old);
   const joined = servers.find(({ id }) => id === next?.id);
-  const last = votersAfter(servers, { old, next });
+  const last = votersAfter(servers, change);
   const up = new Set([...inSync, ...(next === null ? [] : [next.id])]);
   const step = (
     kind: ReconfigStep['kind'],
     isDone: boolean,
-    change: Partial<ReconfigStep> = {},
+    request: Partial<ReconfigStep> = {},
   ): ReconfigStep => {
     const before = kind === 'stop' ? last : now;
-    const after = ['vote', 'leave', 'stop'].includes(kind) ? last : now;
+    const after = ['vote', 'observe', 'leave', 'stop'].includes(kind) ? last : now;
     const margin = marginOf(after, up);
     const during = Math.min(marginOf(before, up), margin);
     return {
@@ -104,7 +111,7 @@ export function planOf(
       during,
       after: margin,
       voters: after.length,
-      ...change,
+      ...request,
     };
   };
   const leaving = leaver === undefined ? null : `${leaver.id}`;
@@ -113,6 +120,12 @@ export function planOf(
     const isIn = joined !== undefined;
     const votes = joined?.isVoter === true;
     const joining = (isVoter: boolean): string => lineOf({ ...next, ...joined, isVoter });
+    if (change.isRoleOnly)
+      return [
+        step(change.isObserver ? 'observe' : 'vote', votes !== Boolean(change.isObserver), {
+          joining: joining(!change.isObserver),
+        }),
+      ];
     steps.push(step('start', isIn), step('join', isIn, { joining: joining(false) }));
     if (last.includes(next.id))
       steps.push(step('vote', votes && leaving === null, { joining: votes ? null : joining(true), leaving }));

@@ -24,11 +24,12 @@ export function Steps({ states, change }: StepsProps) {
   // Never treat `start` (starting the new server) as the next step. Vivarium cannot detect that the server has started
   // until it has become a member.
   const next = steps.find(({ kind, isDone }) => !isDone && kind !== 'start');
+  const losesVote = change.isObserver && joining !== null ? joining.id : old;
   const fill = { id: joining?.id ?? 0, ...(old === null ? {} : { old }) };
   return (
     <>
-      {old !== null && leader === old ? (
-        <p className={`caution ${css.warning}`}>{t('leaderLeaves', { old })}</p>
+      {losesVote !== null && leader === losesVote ? (
+        <p className={`caution ${css.warning}`}>{t('leaderLeaves', { old: losesVote })}</p>
       ) : null}
       <ol className={css.steps}>
         {steps.map((step) => (
