@@ -31,7 +31,7 @@ export const FAULT_TEXTS = {
   },
   NOAUTH: {
     meaning: 'This znode’s ACL does not give Vivarium the required permission.',
-    next: 'Authenticate as a user who has the permission, or ask the owner to grant it.',
+    next: 'Use “Authenticate as…” on the znode’s ACL tab to sign in as a user who has the permission, or ask the owner to grant it.',
   },
   NOCHILDRENFOREPHEMERALS: {
     meaning: 'The parent is ephemeral, and ephemeral znodes cannot have children.',
@@ -148,7 +148,7 @@ export const FAULT_TEXTS = {
   },
   BAD_REQUEST: {
     meaning: 'The request is invalid.',
-    next: 'Reload the page, which may be out of date.',
+    next: 'In a script, check the fields and the Content-Type against /api/openapi.json. In the dashboard, reload the page.',
   },
   TOO_MANY: {
     meaning: 'Too many pages, shells or requests are open.',
@@ -321,7 +321,7 @@ export const FAULT_TEXTS = {
   },
   START_FAILED: {
     meaning: 'This ensemble’s dashboard failed to start.',
-    next: 'Fix the error shown in Vivarium’s output, then reload the configuration or save the ensemble’s settings again.',
+    next: 'Fix the error that administrators see in the list of ensembles and in Vivarium’s output, then reload the configuration or save the ensemble’s settings again.',
   },
   STARTING: { meaning: 'Vivarium is starting this ensemble’s dashboard.', next: 'Wait a few seconds.' },
   PARTLY_DONE: {

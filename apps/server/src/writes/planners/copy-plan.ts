@@ -76,7 +76,7 @@ export async function planCopy(planning: PlannerContext<'copyPlan' | 'copy' | 'm
       if (containers.see(node)) report.add('likelyContainers');
       if (fault === null && !made.isKnown) report.add('kindUnknown');
       if (kind !== 'move' || !isChecked({ op: 'delete', path })) continue;
-      if (made.kind === 'ephemeral') throw apiError('EPHEMERALS_INSIDE');
+      if (made.kind === 'ephemeral') throw apiError('MOVE_EPHEMERAL', { about: path });
       source.push({ path, stat, made });
     }
     const aliasOf = isForeign ? null : context.aliasOf;

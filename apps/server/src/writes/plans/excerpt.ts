@@ -16,7 +16,13 @@ export function oldValueOf(old: Uint8Array | null, next: Uint8Array | null): Old
   const at = characterStart(before, Math.max(0, same - LEAD_BYTES));
   const excerpt = excerptOf(before, at);
   const whole = excerpt.length < before.length ? base64(before) : null;
-  return { bytes: before.length, at, excerpt: base64(excerpt), ...(whole !== null && { whole }) };
+  return {
+    bytes: before.length,
+    at,
+    excerpt: base64(excerpt),
+    ...(whole !== null && { whole }),
+    ...(old === null && { isNull: true }),
+  };
 }
 
 /** Returns an old value as base64; null if it was masked, or if the plan of an earlier release has only a part. */
@@ -24,14 +30,15 @@ export function wholeOld({ bytes, excerpt, whole }: OldValue): string | null {
   return whole ?? (bytesOf(excerpt)?.length === bytes ? excerpt : null);
 }
 
-export function showOld({ bytes, at, excerpt }: OldValue, isMasked: boolean): PlanValue {
-  return show(bytes, at, isMasked ? null : bytesOf(excerpt));
+export function showOld({ bytes, at, excerpt, isNull }: OldValue, isMasked: boolean): PlanValue {
+  return { ...show(bytes, at, isMasked ? null : bytesOf(excerpt)), ...(isNull && !isMasked && { isNull }) };
 }
 
 /** Shows a new value, which is stored as base64, from the offset `at`. */
 export function showNew(stored: string | null, at: number, isMasked: boolean): PlanValue {
   const data = bytesOf(stored) ?? EMPTY;
-  return show(data.length, at, isMasked ? null : excerptOf(data, at));
+  const value = show(data.length, at, isMasked ? null : excerptOf(data, at));
+  return stored === null && !isMasked ? { ...value, isNull: true } : value;
 }
 
 function show(bytes: number, at: number, excerpt: Uint8Array | null): PlanValue {

@@ -45,7 +45,8 @@ describe('copy and move', () => {
 
   it('move everything or delete nothing, and can be undone', async () => {
     const refused = await asker.run('/api/bulk/copy', { kind: 'move', path: '/from', target: '/away' });
-    expect([refused.state, refused.fault?.code]).toEqual(['failed', 'EPHEMERALS_INSIDE']);
+    expect([refused.state, refused.fault?.code]).toEqual(['failed', 'MOVE_EPHEMERAL']);
+    expect(refused.fault?.meaning).toMatch(/^The ephemeral znode \/\S+ belongs/);
     await other.delete('/from/live');
     const job = await asker.run('/api/bulk/copy', { kind: 'move', path: '/from', target: '/away' });
     expect([job.state, countOf(job, 'copied'), countOf(job, 'deleted')]).toEqual(['done', 6, 6]);

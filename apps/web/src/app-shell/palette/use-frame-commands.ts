@@ -21,6 +21,9 @@ import { chooseTheme, THEMES } from '../theme.ts';
 import type { PaletteCommand } from './commands.ts';
 import { usePaletteTexts } from './en.ts';
 
+/** The manual's start, and the procedures that have no page of their own. */
+const MANUAL_TOPICS = ['start', 'restart', 'replace', 'restore'] as const;
+
 /** Commands that are available on every page: open a page, control a member, change the theme. */
 export function useFrameCommands(onHelp: () => void): readonly PaletteCommand[] {
   const t = useTranslate();
@@ -83,11 +86,11 @@ export function useFrameCommands(onHelp: () => void): readonly PaletteCommand[] 
         text: tPalette('copyLink'),
         run: () => copyText(location.href, tPalette('linkCopied')),
       },
-      {
-        id: 'manual',
-        text: tPalette('manual'),
-        run: () => void window.open(manualAddress('start', language), '_blank', 'noreferrer'),
-      },
+      ...MANUAL_TOPICS.map((topic) => ({
+        id: `manual ${topic}`,
+        text: tPalette(`manual.${topic}`),
+        run: () => void window.open(manualAddress(topic, language), '_blank', 'noreferrer'),
+      })),
       { id: 'keys', text: tPalette('keys'), keys: '?', run: onHelp },
     ];
     const controls = memberCommands(ensemble, tControl, faultText, send).map((command) => ({

@@ -44,7 +44,7 @@ export function RepairDialog({ repair: { copy, without }, onRepaired, onClose }:
         {isPossible ? (
           <>
             <Losses plan={plan} />
-            <Field label={t('repair.to')} value={to} onText={setTyped} required />
+            <Field label={t('repair.to')} value={to} onText={setTyped} autoFocus required />
             <details>
               <summary className={dialogCss.note}>{t('repair.command')}</summary>
               <Copyable text={plan.command} />

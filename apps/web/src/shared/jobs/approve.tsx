@@ -75,6 +75,7 @@ function ApproveDialog({ job, plan, isAlone, onClose }: ApproveDialogProps) {
         <p className={dialogCss.note}>{t(isAlone ? 'alone.note' : 'approve.note')}</p>
         {isAlone ? (
           <Field
+            data-first-field
             label={t('alone.reason', { n: REASON_MIN })}
             value={reason}
             maxLength={500}

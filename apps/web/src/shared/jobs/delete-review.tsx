@@ -63,10 +63,15 @@ interface DeleteConsent {
 /**
  * Asks what the server wants confirmed before it deletes the ticked rows. Another preview asks again.
  * @param isHarmful whether it would harm an application. The name must then be typed, however few the znodes are.
+ * @param typedEarly what the user typed before this plan arrived
  */
-export function useDeleteConsent(plan: JobView | undefined, isHarmful: boolean): DeleteConsent {
+export function useDeleteConsent(
+  plan: JobView | undefined,
+  isHarmful: boolean,
+  typedEarly = '',
+): DeleteConsent {
   const t = useJobTexts();
-  const unanswered = { id: plan?.id, typedName: '', ephemeralsToo: false };
+  const unanswered = { id: plan?.id, typedName: typedEarly, ephemeralsToo: false };
   const [held, setHeld] = useState(unanswered);
   const given = held.id === plan?.id ? held : unanswered;
   const { typedName, ephemeralsToo } = given;

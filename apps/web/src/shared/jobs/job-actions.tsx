@@ -70,7 +70,7 @@ export function JobActions({ job, UndoDialog, onFault }: JobActionsProps) {
       )}
       {undo === null || undone === 'undone' || undone === 'undoing' ? null : (
         <Button disabledReason={editDisabled} onClick={() => setRequested({ undo: undo.id })}>
-          {undone === null ? t('undo', { n: undo.writes }) : t('undo.rest')}
+          {undone === null ? t(job.kind === 'undo' ? 'redo' : 'undo', { n: undo.writes }) : t('undo.rest')}
         </Button>
       )}
       {/* A resumed job carries out the same plan, so it cannot get past a changed subtree. A save is repeated in Tree. */}

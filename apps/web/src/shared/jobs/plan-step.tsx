@@ -120,7 +120,8 @@ function Value({ value }: { readonly value: PlanValue }) {
   const t = useJobTexts();
   const size = formatBytes(value.bytes, useTranslate());
   if (value.isMasked) return <span className="label">{t('value.masked')}</span>;
-  if (value.bytes === 0) return <span className="label">{t('value.empty')}</span>;
+  if (value.bytes === 0)
+    return <span className="label">{t(value.isNull ? 'value.null' : 'value.empty')}</span>;
   if (value.text === null) return <span className="label">{t('value.binary', { size })}</span>;
   const text = excerptOf(value) ?? '';
   const [first = ''] = /^.{0,120}/u.exec(text) ?? [];

@@ -114,7 +114,9 @@ export function UndoDialog({ id, onClose }: UndoDialogProps) {
       <DialogActions onCancel={onClose} autoFocus>
         <Button
           variant="primary"
-          disabled={isPending || sent !== undefined || data === undefined || !draft.isReady}
+          disabled={
+            isPending || sent !== undefined || data === undefined || writesOf(data) === 0 || !draft.isReady
+          }
           onClick={() => void undo()}
         >
           {(only === undefined ? approvalLabel : null) ?? t('undo')}
@@ -125,9 +127,15 @@ export function UndoDialog({ id, onClose }: UndoDialogProps) {
 }
 
 /** Counts the writes that will be sent. Only the listed steps have been compared with their znodes. */
-function WriteCount({ undo: { writes, steps, isAtomic } }: { readonly undo: UndoView }) {
+function writesOf({ writes, steps, isAtomic }: UndoView): number {
+  const skipped = steps.filter(({ isSkipped }) => isSkipped).length;
+  return isAtomic && skipped > 0 ? 0 : writes - skipped;
+}
+
+function WriteCount({ undo }: { readonly undo: UndoView }) {
   const t = useUndoTexts();
-  const n = writes - steps.filter(({ isSkipped }) => isSkipped).length;
-  if (n < writes && (isAtomic || n === 0)) return <p>{t('noWrites')}</p>;
+  const { writes, steps, isAtomic } = undo;
+  const n = writesOf(undo);
+  if (n === 0) return <p>{t('noWrites')}</p>;
   return <p>{t(isAtomic ? 'transaction' : writes > steps.length ? 'writesAtMost' : 'writes', { n })}</p>;
 }

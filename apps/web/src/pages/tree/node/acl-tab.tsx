@@ -142,7 +142,12 @@ function AclEditor({ node, draft, onEnd }: AclEditorProps) {
     (!isLockOut(fault) || isSure);
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: handles a key of all its fields.
-    <div className={`${css.editor} ${css.aclEditor}`} data-testid="acl-editor" onKeyDown={onSubmitKey}>
+    <div
+      className={`${css.editor} ${css.aclEditor}`}
+      data-testid="acl-editor"
+      data-own-save
+      onKeyDown={onSubmitKey}
+    >
       <p className="soft">{t('acl.note')}</p>
       <AclRows acl={acl} onChange={change} />
       {node.stat.numChildren > 0 ? (
@@ -175,15 +180,16 @@ function AclEditor({ node, draft, onEnd }: AclEditorProps) {
         </Checkbox>
       ) : null}
       <div className={`row ${css.actions} ${css.pinned}`}>
+        <AuthButton acl={acl} />
         <Button disabled={isPending} onClick={onEnd}>
           {tCommon('action.cancel')}
         </Button>
         {isBelow ? (
-          <Button variant="primary" disabled={!isWhole} onClick={() => setPreviewed(true)}>
+          <Button variant="primary" data-saves disabled={!isWhole} onClick={() => setPreviewed(true)}>
             {t('acl.preview')}
           </Button>
         ) : (
-          <Button variant="primary" disabled={!isReady} onClick={() => void send()}>
+          <Button variant="primary" data-saves disabled={!isReady} onClick={() => void send()}>
             {t('editor.send')}
           </Button>
         )}

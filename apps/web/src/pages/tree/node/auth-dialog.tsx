@@ -40,7 +40,14 @@ export function AuthDialog({ user: named, onClose }: AuthDialogProps) {
     );
   };
   const field = (label: string, value: string, set: (value: string) => void, type = 'text') => (
-    <Field label={label} type={type} value={value} autoCapitalize="off" onText={set} />
+    <Field
+      label={label}
+      type={type}
+      value={value}
+      autoCapitalize="off"
+      data-first-field={value === '' || undefined}
+      onText={set}
+    />
   );
   return (
     <Dialog title={t('auth.title')} onClose={onClose}>

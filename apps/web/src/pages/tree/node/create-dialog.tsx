@@ -20,6 +20,7 @@ import { useNodeTexts } from '../en.ts';
 import { CreateAcl } from './create-acl.tsx';
 import { DataField, DataFile } from './create-data.tsx';
 import nodeCss from './node.module.css';
+import { type RejectedCreate, RejectedCreates } from './rejected-creates.tsx';
 import type { Template } from './template.ts';
 import { hasUrlName, nameBelow, parentFor } from './typed-paths.ts';
 import { UndoWarning } from './undo-warning.tsx';
@@ -60,8 +61,11 @@ export function CreateDialog({
   /** The name that was used last. A sequential name stays, so a stray Enter would create an empty znode. */
   const [usedName, setUsedName] = useState<string | null>(null);
   const nameId = useId();
-  const latestName = useRef(typed);
-  latestName.current = typed;
+  const latest = useRef({ typed, data });
+  latest.current = { typed, data };
+  /** Rejected znodes whose fields the user had already filled again. */
+  const [rejected, setRejected] = useState<readonly RejectedCreate[]>([]);
+  const [isSetAside, setSetAside] = useState(false);
   const [ttlMs, setTtlMs] = useState(60_000);
   const [acl, setAcl] = useState(like?.acl ?? null);
   const { submit: create, isPending, fault } = useSubmit(createNodeMutation);
@@ -80,6 +84,7 @@ export function CreateDialog({
     complaint === null && !isTtlWrong && guard.isReady && (acl ?? inherited?.acl)?.length !== 0;
   const isReady = isComplete && !isPending;
   const hasInput =
+    rejected.length > 0 ||
     (typed !== '' && typed !== proposed && typed !== usedName) ||
     (data !== '' && data !== like?.data) ||
     (added === null && acl !== (like?.acl ?? null));
@@ -90,6 +95,7 @@ export function CreateDialog({
   };
   const submit = (addsAnother: boolean): void => {
     if (!isReady || (isRepeat && !addsAnother)) return;
+    setSetAside(false);
     // Do not wait for the answer, because on a slow link the next znode is typed before it arrives.
     if (addsAnother) {
       selectField(nameId);
@@ -108,13 +114,19 @@ export function CreateDialog({
       {
         onSuccess: (made) => {
           offerUndo(tNode('create.made', { path: escapeInvisible(made.path) }), made.undo, guard.guard);
-          if (!addsAnother) return onMade(made.path);
+          if (!addsAnother && rejected.length === 0) return onMade(made.path);
+          if (!addsAnother) setData('');
           onAdded(made.path);
           setAdded(made.path);
           setUsedName(typed);
           setName((now) => (now === typed && !isSequential(kind) ? '' : now));
         },
-        onError: () => setData((now) => (now === '' && latestName.current === typed ? data : now)),
+        onError: (cause) => {
+          if (!addsAnother) return;
+          if (latest.current.typed === typed && latest.current.data === '') return setData(data);
+          setRejected((all) => [...all, { typed, data, fault: cause }]);
+          setSetAside(true);
+        },
       },
     );
   };
@@ -178,7 +190,17 @@ export function CreateDialog({
         <GuardFields draft={guard} />
         {complaint !== null && typed !== '' ? <p className={css.note}>{complaint}</p> : null}
         {isRepeat ? <p className={css.note}>{tNode('create.repeat')}</p> : null}
-        <FaultNote fault={fault} />
+        <FaultNote fault={isSetAside ? null : fault} />
+        <RejectedCreates
+          all={rejected}
+          current={typed === '' && data === '' ? null : { typed, data, fault: null }}
+          onChange={setRejected}
+          onEdit={(entry) => {
+            setName(entry.typed);
+            setData(entry.data);
+            selectField(nameId);
+          }}
+        />
         <DialogActions {...exit}>
           <Button
             data-again

@@ -15,12 +15,13 @@ import { ownerKind } from '../../../shared/owner-kind.ts';
 import { escapeInvisible } from '../../../shared/path.ts';
 import { drafts } from '../../../shared/stores/drafts.ts';
 import { useNode } from '../../../shared/stores/use-node.ts';
-import { DialogActions, dialogCss } from '../../../shared/ui/dialog.tsx';
+import { DialogActions } from '../../../shared/ui/dialog.tsx';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { IntentButton } from '../../../shared/ui/intent-button.tsx';
 import { LossNotes } from '../../../shared/undo/loss-notes.tsx';
 import { useNodeTexts } from '../en.ts';
 import { DeletePlan } from './delete-plan.tsx';
+import { HolderNote } from './holder-note.tsx';
 import { RawName } from './raw-name.tsx';
 import { UndoWarning } from './undo-warning.tsx';
 import { DiscardNote, useUnsavedWithin } from './unsaved-note.tsx';
@@ -93,9 +94,7 @@ function DeleteOne({ node, onClose, onGone, onChildren }: DeleteOneProps) {
       <p className="soft">{tJob('delete.version', { version: seen.version })}</p>
       <RawName path={node.path} />
       <DiscardNote paths={unsaved} />
-      {ownerKind(seen.ephemeralOwner) === 'session' ? (
-        <p className={dialogCss.note}>{t('delete.ephemeral')}</p>
-      ) : null}
+      {ownerKind(seen.ephemeralOwner) === 'session' ? <HolderNote path={node.path} /> : null}
       {node.aclFault === 'NOAUTH' || isMaskedAcl(node.acl) ? (
         <p className="caution">{t('delete.noUndo')}</p>
       ) : (

@@ -27,6 +27,7 @@ import { useNodeTexts } from '../en.ts';
 import { useExport } from '../transfer/use-export.ts';
 import { RawName } from './raw-name.tsx';
 import { DiscardNote, discardDeleted, useUnsavedWithin } from './unsaved-note.tsx';
+import { useEarlyTyping } from './use-early-typing.ts';
 import { useScopeImpact } from './use-scope-impact.ts';
 
 interface DeletePlanProps {
@@ -73,7 +74,7 @@ export function DeletePlan({ title, scope, rule, form, onClose, onDone }: Delete
   const { plan } = deleting.preview;
   const n = deletesOf(plan);
   const impact = useScopeImpact(isSubtree || countOf(plan, 'ofApplications') > 0 ? scope : null);
-  const consent = useDeleteConsent(plan, impact.needsName);
+  const consent = useDeleteConsent(plan, impact.needsName, useEarlyTyping(plan?.id));
   const exporting = useExport();
   const exportDisabled = useRightDisabledReason('export');
   const hasOwned = applicationsToo || countOf(plan, 'managed') + countOf(plan, 'maybeManaged') > 0;

@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
-import type { Fault } from '@vivarium/contract';
+import { type Fault, isPublicSearch } from '@vivarium/contract';
 import { nearestAncestorQuery, nodeAccessQuery } from '../../../shared/api/tree.ts';
 import { currentEnsemble } from '../../../shared/http/address.ts';
 import { displayPath, nameOf, parentOf, shortPath } from '../../../shared/path.ts';
@@ -49,6 +49,16 @@ export function ReadFailureNote({ path, fault, disabledReason, onGo, onCreate }:
               className={buttonClass()}
             >
               {t('history.changes')}
+            </Link>
+          ) : null}
+          {isMissing && isPublicSearch(path) ? (
+            <Link
+              to="/c/$conn/tree"
+              params={{ conn: currentEnsemble }}
+              search={{ q: path, values: '1' }}
+              className={buttonClass()}
+            >
+              {t('missing.search')}
             </Link>
           ) : null}
           {isMissing ? (

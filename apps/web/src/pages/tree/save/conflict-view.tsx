@@ -27,6 +27,15 @@ export interface ConflictViewProps {
 
 const ifShort = (text: string): { text: string } => ({ text: text.length <= 10 ? text : '' });
 
+/** Whether the buttons of a conflict have room for the two values. A deleted znode has nothing to compare. */
+export function showsBothValues(draft: Draft, conflict: Conflict): boolean {
+  const line = rebasedLine(draft, conflict);
+  return (
+    conflict === 'deleted' ||
+    (line !== null && [line.baseText, line.text].every((text) => ifShort(text).text === text))
+  );
+}
+
 /** Reports a conflict on one line and offers its resolutions, in a cell, the editor and the review. None of them saves. */
 export function ConflictView({ path, draft, conflict, canCompare = false, onResolved }: ConflictViewProps) {
   const t = useChildrenTexts();

@@ -45,7 +45,11 @@ export function SaveBar() {
       if (event.key === 'Enter' && !isEditing) return;
       event.preventDefault();
       if (event.repeat || document.querySelector('dialog[open]')) return;
-      const save = document.querySelector<HTMLButtonElement>('#save-all');
+      // An editor with its own Save button has the key while it has the focus, or if nothing else can be saved.
+      const own = document.querySelector('[data-own-save]');
+      const all = document.querySelector<HTMLButtonElement>('#save-all');
+      const isOwn = own !== null && (all === null || isFocusLost() || own.contains(document.activeElement));
+      const save = isOwn ? own.querySelector<HTMLButtonElement>('[data-saves]') : all;
       if (save?.disabled && save.title) showToast(save.title);
       else save?.click();
     };

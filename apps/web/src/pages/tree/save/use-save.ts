@@ -16,7 +16,7 @@ import { showToast } from '../../../shared/ui/toast.ts';
 import { useConflictCount } from './conflicts.ts';
 import { useSaveTexts } from './en.ts';
 import { type PreparedChange, prepareChange } from './prepare-change.ts';
-import { saveRequest, savingDrafts } from './save-state.ts';
+import { saveRequest, savingDrafts, unrelatedDrafts } from './save-state.ts';
 import { type SaveCheck, useSaveCheck } from './use-save-check.ts';
 import { type SaveFailure, useSendChanges } from './use-send-changes.ts';
 
@@ -45,7 +45,7 @@ export function useSave(): SaveFlow {
   const [isSending, setSending] = useState(false);
   const [isQueued, setQueued] = useState(!showsReview);
   const [failure, setFailure] = useState<SaveFailure | null>(null);
-  const [excluded, setExcluded] = useState<readonly string[]>([]);
+  const [excluded, setExcluded] = useState<readonly string[]>(unrelatedDrafts);
   // A direct save writes what was on screen when it began, although the user may type on.
   const { changes, isPreparing } = usePreparedChanges(!showsReview || isSending);
   const included = changes.filter(({ path }) => !excluded.includes(path));

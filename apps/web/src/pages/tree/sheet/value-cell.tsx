@@ -12,7 +12,7 @@ import { LineChange } from '../../../shared/ui/line-change.tsx';
 import { toast } from '../../../shared/ui/toast.ts';
 import { useIsPhone } from '../../../shared/ui/use-is-phone.ts';
 import { useChildrenTexts } from '../children/en.ts';
-import { ConflictView } from '../save/conflict-view.tsx';
+import { ConflictView, showsBothValues } from '../save/conflict-view.tsx';
 import { rebasedLine, useConflict } from '../save/conflicts.ts';
 import { useDiscardDrafts } from '../save/use-discard.ts';
 import { useWaitingChange, type WaitingChange } from '../save/waiting-saves.ts';
@@ -91,7 +91,9 @@ export function ValueCell({ row, mark, canWrite, onPick, children }: ValueCellPr
           {waiting && !draft && (
             <Clock size={13} className={css.waiting} role="img" aria-label={t('edit.waiting')} />
           )}
-          {draft && conflict !== null && <ConflictView {...{ path, draft, conflict }} />}
+          {draft && conflict !== null && (
+            <ConflictView {...{ path, draft, conflict }} canCompare={!showsBothValues(draft, conflict)} />
+          )}
           {draft && conflict === null && (
             <button
               type="button"

@@ -4,6 +4,18 @@ const SOURCE_BREAK = /[ \t]*\r?\n[ \t\r\n]*/g;
 /** Noncharacters that stand for a line break of the source, one of the cell, and a space that must be kept. */
 const [SOFT, HARD, SPACE] = ['\ufdd0', '\ufdd1', '\ufdd2'];
 
+interface HtmlPolicy {
+  createHTML(html: string): string;
+}
+
+/**
+ * The page requires Trusted Types, also for DOMParser. This policy passes HTML unchanged, so it must stay private to this
+ * module, which takes only text from a document that is never displayed.
+ */
+const inertHtml = (
+  globalThis as { trustedTypes?: { createPolicy(name: string, rules: HtmlPolicy): HtmlPolicy } }
+).trustedTypes?.createPolicy('clipboard-table', { createHTML: (html) => html });
+
 /**
  * Returns the cells that a spreadsheet copied as tab-separated text, or null if the clipboard has no such table.
  * The plain text is not enough: Calc replaces line breaks with spaces there, and Excel's quotes are ambiguous.
@@ -14,7 +26,7 @@ export function tableOfClipboard(html: string, plain: string): string | null {
   const unstyled = html
     .replace(/<style[\s\S]*?<\/style>/gi, '')
     .replace(/<[a-z][^<>]*>/gi, (tag) => tag.replace(/\sstyle=/gi, ' data-style='));
-  const { body } = new DOMParser().parseFromString(unstyled, 'text/html');
+  const { body } = new DOMParser().parseFromString(inertHtml?.createHTML(unstyled) ?? unstyled, 'text/html');
   const [table, ...others] = body.querySelectorAll('table');
   if (table === undefined || others.length > 0) return null;
   if (body.textContent?.trim() !== table.textContent?.trim()) return null;

@@ -30,6 +30,8 @@ import { codeTheme } from './theme.ts';
 const EAGER_MAX = 65_536;
 /** Pause in typing after which a longer text is passed on. */
 const PAUSE_MS = 2_000;
+/** Pause that starts a new undo step. The first key loads the Save bar, which can take longer than the default. */
+const UNDO_GROUP_MS = 3_000;
 const NO_GRAMMAR: Extension = [];
 const grammar = new Compartment();
 const readOnly = new Compartment();
@@ -178,7 +180,7 @@ function useEditor(props: CodeAreaProps, translated: () => Extension) {
         highlightSpecialChars(),
         isHex ? [] : highlightTrailingWhitespace(),
         highlightActiveLine(),
-        history(),
+        history({ newGroupDelay: UNDO_GROUP_MS }),
         storedHistory(caret, doc),
         EDITING,
         EditorView.lineWrapping,

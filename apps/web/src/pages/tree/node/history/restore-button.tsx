@@ -40,7 +40,7 @@ export function RestoreButton({ node, canWrite, data, children }: RestoreButtonP
     };
     if (isEdited(draft)) drafts.set(path, draft);
     void go({ tab: 'data', as: undefined, show: undefined }).then(
-      () => isEdited(draft) && reviewStagedDraft(undo),
+      () => isEdited(draft) && reviewStagedDraft(path, undo),
     );
   };
   const isCurrent = !isMasked && data === (node.isNull && node.data === '' ? null : node.data);
