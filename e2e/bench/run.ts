@@ -5,6 +5,7 @@ import { measureBulk } from './bulk/run.ts';
 import { loadCells } from './cells.ts';
 import { measureClients } from './client-cell.ts';
 import { measureDashboard } from './dashboard/run.ts';
+import { measureDeploy } from './deploy.ts';
 import { measureFailover, measureHandOver } from './failover-cell.ts';
 import { Figures } from './figures.ts';
 import { Generators } from './generators.ts';
@@ -24,6 +25,7 @@ const HELP = `Measures Apache ZooKeeper 3.8.0 and ours in turn, in one run.
                  failover-cpu, failover-drawn, verdict, visit, latency, opening, status, subtree, delete, latest, names,
                  demo-start, first-use, first-bytes, upload, following, first-rows,
                  applications or one of applications-solr, -kafka, -clickhouse, -dubbo; only if named: memory, clone)
+  deploy         instead: "vivarium import" against Solr's "zk upconfig" and a zkCli.sh script (cells: 10-files, 10000-files)
   reading        instead: reading a whole tree of Apache 3.9.6 and 3.4.14, against a bare reader; 3 repetitions, quick 1
                  (cells: search, backup, link, guest, growth, old)
   watching       instead: what watching four large applications costs Apache 3.9.6 and 3.4.14, without the tap
@@ -72,8 +74,10 @@ async function main(): Promise<number> {
     removeWorkDirectories();
     return isReached ? 0 : 1;
   }
-  if (positionals.includes('watching')) {
-    const isReached = await measureWatching(values.quick, wanted, values.against);
+  if (positionals.includes('watching') || positionals.includes('deploy')) {
+    const isReached = positionals.includes('deploy')
+      ? await measureDeploy(repetitions, wanted)
+      : await measureWatching(values.quick, wanted, values.against);
     removeWorkDirectories();
     return isReached ? 0 : 1;
   }

@@ -13,6 +13,7 @@ import { behindProxySuite } from './suites/behind-proxy.ts';
 import { chartSuite } from './suites/chart/suite.ts';
 import { cliMtSuite } from './suites/cli-mt.ts';
 import { clientRestartsSuite } from './suites/client-restarts.ts';
+import { configDeploymentSuite } from './suites/config-deployment.ts';
 import { containersSuite } from './suites/containers.ts';
 import { curatorSuite } from './suites/curator.ts';
 import { cutFollowerSuite } from './suites/cut-follower.ts';
@@ -92,6 +93,7 @@ export const SUITES: readonly Suite[] = [
   chartSuite,
   cliMtSuite,
   clientRestartsSuite,
+  configDeploymentSuite,
   containersSuite,
   curatorSuite,
   cutFollowerSuite,

@@ -34,7 +34,7 @@ const CHAPTERS = [
   {
     en: 'Automate',
     zh: '自动化',
-    topics: ['scripts', 'http-api', 'error-codes', 'json-output', 'metrics', 'stability'],
+    topics: ['deploying', 'scripts', 'http-api', 'error-codes', 'json-output', 'metrics', 'stability'],
   },
   {
     en: 'Reference',
@@ -65,7 +65,7 @@ const CHAPTERS = [
 const DEVELOPMENT = {
   en: 'Develop',
   zh: '参与开发',
-  topics: ['contributing', 'architecture', 'observer'],
+  topics: ['contributing', 'architecture'],
 };
 
 /** Fills in the pages of each chapter. The English page stands in for a missing translation. */

@@ -13,6 +13,12 @@ import {
 import type { StateSeparator } from './assemble.ts';
 import type { DashboardServer, EnsembleOptions, ServedEnsemble } from './server.ts';
 
+/** The part of a server that holds its ensembles. A command has one without HTTP. */
+export type EnsembleHost = Pick<
+  DashboardServer,
+  'shared' | 'added' | 'ensembles' | 'port' | 'add' | 'replace' | 'remove' | 'setFailed'
+>;
+
 export interface PageOptions {
   readonly dataDir: string;
   readonly alerts?: DeclaredAlerts | undefined;
@@ -40,7 +46,7 @@ export interface PageOptions {
 
 /** Serves the dashboard of an external ensemble. Each such ensemble stores its state in its own folder. */
 export async function openConnected(
-  server: DashboardServer,
+  server: EnsembleHost,
   external: ConnectedEnsemble,
   {
     dataDir,

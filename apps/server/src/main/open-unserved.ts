@@ -6,10 +6,11 @@ import type { Author } from '../base/author.ts';
 import { RIGHTS } from '../base/principal.ts';
 import { type ConnectedEnsemble, withWatch } from '../source/connection/connected-ensemble.ts';
 import { inheritLock, type OpenedState, twinFolders } from '../storage/state/open-state.ts';
-import type { Services } from './assemble.ts';
+import { assembleServices, type Services } from './assemble.ts';
 import { NO_BACKUPS } from './backup-services.ts';
-import { openConnected } from './open-connected.ts';
-import { DashboardServer } from './server.ts';
+import { AddedEnsembles } from './ensembles/added-ensembles.ts';
+import { type EnsembleHost, openConnected } from './open-connected.ts';
+import { openShared } from './shared.ts';
 
 const CONNECT_MS = 15_000;
 const POLL_MS = 2;
@@ -33,8 +34,28 @@ export async function openUnserved(
   stack: CloseStack,
 ): Promise<Services> {
   const log = (): void => undefined;
-  // The saved connections are never opened here, but their tags hold.
-  const server = stack.use(await DashboardServer.open({ dataDir, log, canAdd: true }));
+  const shared = await openShared({ dataDir, log, port: () => 0 }, stack);
+  const unsupported = (): never => {
+    throw new Error('a command opens exactly one ensemble');
+  };
+  const server: EnsembleHost = {
+    shared,
+    // The saved connections are never opened here, but their tags hold.
+    get added() {
+      return added;
+    },
+    ensembles: [],
+    port: 0,
+    async add(options) {
+      const deps = await assembleServices(options, shared, stack);
+      shared.comparable.set(deps.name, deps.ensembleHandles.current);
+      return { name: deps.name, deps };
+    },
+    replace: unsupported,
+    remove: unsupported,
+    setFailed: unsupported,
+  };
+  const added: AddedEnsembles = stack.use(new AddedEnsembles(server, { dataDir, print: log, log }));
   const beforeServing = async ({ state }: OpenedState): Promise<void> => {
     const { folders } = await twinFolders(dataDir, state.name, external.clients.below(''));
     await inheritLock(state.dir, folders);

@@ -21,8 +21,7 @@ import { readableName } from '../../storage/state/ensemble-state.ts';
 import { KnownEnsembles } from '../../storage/state/known-ensembles.ts';
 import { nameConnection, type OpenedState, twinFolders } from '../../storage/state/open-state.ts';
 import type { TreeObservation } from '../../storage/state/tree-facts.ts';
-import { openConnected, type PageOptions } from '../open-connected.ts';
-import type { DashboardServer } from '../server.ts';
+import { type EnsembleHost, openConnected, type PageOptions } from '../open-connected.ts';
 import { connectsAlike, defaultTitle, newRecipients, readForm, withSavedSecrets } from './connection-form.ts';
 import { connectionYaml } from './connection-yaml.ts';
 import { describeSaved } from './describe-saved.ts';
@@ -49,7 +48,7 @@ interface SavedIdentity {
 
 /** The connections that the user made on the page of `vivarium up`. Keeps their dashboards in line with their file. */
 export class AddedEnsembles {
-  readonly #server: DashboardServer;
+  readonly #server: EnsembleHost;
   readonly #page: PageOptions;
   readonly #file: SharedList<typeof storedConnection>;
   readonly #queue = new SerialQueue();
@@ -68,7 +67,7 @@ export class AddedEnsembles {
   #retrying: NodeJS.Timeout | undefined;
   #isClosed = false;
 
-  constructor(server: DashboardServer, page: PageOptions) {
+  constructor(server: EnsembleHost, page: PageOptions) {
     this.#server = server;
     this.#page = page;
     this.#file = new SharedList(join(page.dataDir, SAVED_CONNECTIONS), storedConnection, false);

@@ -10,5 +10,7 @@ export const validateCompareSearch = searchValidator({
   job: text,
   /** The znode whose difference is shown. */
   node: text,
+  /** The filter of the rows. */
+  has: text,
 });
 export type CompareSearch = ReturnType<typeof validateCompareSearch>;

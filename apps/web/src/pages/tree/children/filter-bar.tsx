@@ -80,7 +80,14 @@ export function FilterBar() {
   );
 }
 
-function TextFilter({ text, onText }: { readonly text: string; readonly onText: (text: string) => void }) {
+interface TextFilterProps {
+  readonly text: string;
+  readonly onText: (text: string) => void;
+  readonly label?: string;
+  readonly hint?: string;
+}
+
+export function TextFilter({ text, onText, label, hint }: TextFilterProps) {
   const t = useChildrenTexts();
   // Null once the URL has what was typed, so that Back and "Clear filters" reach the field.
   const [typed, setTyped] = useState<string | null>(null);
@@ -93,9 +100,9 @@ function TextFilter({ text, onText }: { readonly text: string; readonly onText: 
   }, [typed]);
   return (
     <SearchField
-      label={t('filter.label')}
+      label={label ?? t('filter.label')}
       placeholder={t('filter.text')}
-      title={t('filter.hint')}
+      title={hint ?? t('filter.hint')}
       maxLength={1_000}
       value={typed ?? text}
       onText={setTyped}

@@ -2,11 +2,12 @@ import { useState } from 'react';
 import { importMutation, planDifferences } from '../../../shared/api/transfer.ts';
 import { useEnsembles } from '../../../shared/ensembles/use-ensembles.ts';
 import { currentEnsemble } from '../../../shared/http/address.ts';
-import { countOf } from '../../../shared/jobs/job-labels.ts';
+import { countOf, writesOf } from '../../../shared/jobs/job-labels.ts';
 import { PlanDialog } from '../../../shared/jobs/plan-dialog.tsx';
 import { titlePath } from '../../../shared/jobs/scope.ts';
 import { usePlanJob } from '../../../shared/jobs/use-plan-job.ts';
 import { usePreview } from '../../../shared/jobs/use-preview.ts';
+import { useTypedName } from '../../../shared/jobs/use-typed-name.tsx';
 import { escapeInvisible } from '../../../shared/path.ts';
 import { useEnsembleLabel } from '../../../shared/stores/use-ensemble-label.ts';
 import { Checkbox } from '../../../shared/ui/field.tsx';
@@ -27,9 +28,11 @@ export function ApplyDialog({ job: id, compared, paths, onClose }: ApplyDialogPr
   const preview = usePreview(planDifferences, { id, paths, withAcls });
   const applying = usePlanJob(preview, importMutation, {
     paths: [preview.plan?.target ?? compared.path],
-    doneText: (job) => t('apply.done', { n: countOf(job, 'created') + countOf(job, 'changed') }),
+    doneText: (job) => t('apply.done', { n: writesOf(job) }),
     onDone: () => onClose(true),
   });
+  const { typedName, isConfirmed, field } = useTypedName(applying.preview.plan);
+  const deletes = countOf(applying.preview.plan, 'delete');
   const [from, to] = [compared.other, compared.path].map(escapeInvisible) as [string, string];
   const label = useEnsembleLabel();
   const source = useEnsembles().data?.ensembles.find(({ name }) => name === compared.ensemble);
@@ -54,9 +57,13 @@ export function ApplyDialog({ job: id, compared, paths, onClose }: ApplyDialogPr
       nothing={t('apply.nothing')}
       // The differences are those of the comparison, so a change on either side needs another comparison.
       renew={{ text: t('apply.again'), run: () => onClose(true) }}
-      action={t('apply.write')}
-      onStart={() => applying.start({ overwrite: true })}
+      danger={countOf(preview.plan, 'delete') > 0}
+      action={deletes === 0 ? t('apply.write') : t('apply.delete', { n: deletes })}
+      isConfirmed={isConfirmed}
+      onStart={() => applying.start({ overwrite: true, typedName })}
       onClose={() => onClose(applying.job !== undefined)}
-    />
+    >
+      {field}
+    </PlanDialog>
   );
 }

@@ -1,11 +1,13 @@
 import { useNavigate, useSearch } from '@tanstack/react-router';
 import type { JobItem, JobView } from '@vivarium/contract';
 import { ArrowDownToLine } from 'lucide-react';
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useMemo, useRef, useState } from 'react';
 import { compareMutation } from '../../../shared/api/transfer.ts';
 import { WriteButton } from '../../../shared/guard/write-button.tsx';
 import { JobProgress } from '../../../shared/jobs/job-progress.tsx';
 import { useJob, useJobItems, useJobSubmit } from '../../../shared/jobs/use-job.ts';
+import { useStore } from '../../../shared/store.ts';
+import { editedPaths } from '../../../shared/stores/drafts.ts';
 import { useStream } from '../../../shared/stores/stream-store.ts';
 import { FaultNote } from '../../../shared/ui/fault-note.tsx';
 import { Details, ListPage } from '../../../shared/ui/list-page.tsx';
@@ -13,12 +15,18 @@ import { Heading } from '../../../shared/ui/page-heading.tsx';
 import { usePageTitle } from '../../../shared/ui/page-title.ts';
 import { Pane } from '../../../shared/ui/pane.tsx';
 import type { CompareSearch } from '../../../shared/url/compare-search.ts';
+import { TextFilter } from '../children/filter-bar.tsx';
+import { SaveBar } from '../save/save-bar.tsx';
 import { ApplyDialog } from './apply-dialog.tsx';
 import css from './compare.module.css';
 import { CompareForm, type ComparisonSides } from './compare-form.tsx';
 import { DifferenceDetail } from './difference-detail.tsx';
 import { DifferenceList } from './difference-list.tsx';
 import { useCompareTexts } from './en.ts';
+import { filterDifferences } from './filter-differences.ts';
+import { useEnsembleNames } from './use-sides.ts';
+
+const NO_PATHS: ReadonlySet<string> = new Set();
 
 /** Compares two subtrees, and applies chosen differences to this ensemble. */
 export function ComparePage() {
@@ -35,7 +43,15 @@ export function ComparePage() {
       { ...rest, otherPath },
       {
         onSuccess: (started) =>
-          navigate({ search: { ...sides, ...(node && { node }), job: started.job.id }, replace }),
+          navigate({
+            search: ({ has }) => ({
+              ...sides,
+              ...(node && { node }),
+              ...(has && { has }),
+              job: started.job.id,
+            }),
+            replace,
+          }),
       },
     );
   };
@@ -48,13 +64,24 @@ export function ComparePage() {
     followed.current = key;
     start(compared, true, search.node);
   });
+  // The selection outlasts a repeated comparison of the same sides.
+  const sidesKey = JSON.stringify([path, other, ensemble]);
+  const [selection, setSelection] = useState({ sidesKey, paths: NO_PATHS });
+  const choose = (paths: ReadonlySet<string>): void => setSelection({ sidesKey, paths });
+  // Saved lines change what differs.
+  const hasDrafts = useStore(editedPaths, (paths) => paths.size > 0);
+  const hadDrafts = useRef(hasDrafts);
+  useEffect(() => {
+    if (hadDrafts.current && !hasDrafts && compared !== null) start(compared, true, search.node);
+    hadDrafts.current = hasDrafts;
+  });
   usePageTitle(t('title'));
   return (
     <>
       <Heading>{t('title')}</Heading>
       <div className={`column ${css.page}`}>
         <Pane title={t('title')} head={null} className={css.form}>
-          <CompareForm key={JSON.stringify([path, other, ensemble])} search={search} onStart={start} />
+          <CompareForm key={sidesKey} search={search} onStart={start} />
           {job === undefined ? <p className="note">{t('hint')}</p> : null}
           <FaultNote fault={fault} />
         </Pane>
@@ -65,9 +92,17 @@ export function ComparePage() {
             compared={compared}
             node={search.node}
             onOpen={(node) => void navigate({ search: { ...search, node }, replace: true })}
-            onWritten={() => start(compared, true)}
+            filter={search.has ?? ''}
+            onFilter={(has) => void navigate({ search: { ...search, has }, replace: true })}
+            selected={selection.sidesKey === sidesKey ? selection.paths : NO_PATHS}
+            onChoose={choose}
+            onWritten={() => {
+              choose(NO_PATHS);
+              start(compared, true);
+            }}
           />
         )}
+        <SaveBar />
       </div>
     </>
   );
@@ -78,13 +113,30 @@ interface ResultProps {
   readonly compared: ComparisonSides;
   readonly node: string | undefined;
   readonly onOpen: (path: string | undefined) => void;
+  readonly filter: string;
+  readonly onFilter: (filter: string) => void;
+  readonly selected: ReadonlySet<string>;
+  readonly onChoose: (paths: ReadonlySet<string>) => void;
   readonly onWritten: () => void;
 }
 
-function Result({ job, compared, node, onOpen, onWritten }: ResultProps) {
+function Result({
+  job,
+  compared,
+  node,
+  onOpen,
+  filter,
+  onFilter,
+  selected,
+  onChoose,
+  onWritten,
+}: ResultProps) {
   const t = useCompareTexts();
   const items = useJobItems(job);
-  const [chosen, setChosen] = useState<ReadonlySet<string>>(new Set());
+  const names = useEnsembleNames(compared);
+  const rows = useMemo(() => filterDifferences(items, job.path, filter), [items, job.path, filter]);
+  // A row that the filter hides is never applied.
+  const chosen = new Set(rows.flatMap(({ path }) => (selected.has(path) ? path : [])));
   const [isApplying, setApplying] = useState(false);
   const shown: JobItem | undefined = items.find(({ path }) => path === node);
   const close = () => onOpen(undefined);
@@ -96,7 +148,7 @@ function Result({ job, compared, node, onOpen, onWritten }: ResultProps) {
       disabled={chosen.size === 0 || job.state !== 'done'}
       onWrite={() => setApplying(true)}
     >
-      {t('apply', { n: chosen.size })}
+      {names === null ? t('apply', { n: chosen.size }) : t('apply.to', { n: chosen.size, name: names.here })}
     </WriteButton>
   );
   return (
@@ -105,12 +157,15 @@ function Result({ job, compared, node, onOpen, onWritten }: ResultProps) {
         <Pane title={t('list')} end={apply}>
           <div className={`column ${css.body}`}>
             <JobProgress job={job} />
+            <TextFilter text={filter} onText={onFilter} label={t('filter')} hint={t('filter.hint')} />
             <DifferenceList
               job={job}
-              items={items}
+              compared={compared}
+              items={rows}
+              isComplete={job.endedAtMs !== null && items.length === job.items}
               shown={node}
               chosen={chosen}
-              onChoose={setChosen}
+              onChoose={onChoose}
               onOpen={onOpen}
             />
           </div>

@@ -1,11 +1,7 @@
-import { useQuery } from '@tanstack/react-query';
 import { counterBoundsOf, type JobItem, type NodeView } from '@vivarium/contract';
-import { movedPath } from '@vivarium/jute';
 import { Trash2 } from 'lucide-react';
 import { useState } from 'react';
-import { comparedNodeQuery } from '../../../shared/api/tree.ts';
 import { WriteButton } from '../../../shared/guard/write-button.tsx';
-import { currentEnsemble } from '../../../shared/http/address.ts';
 import css from '../../../shared/jobs/jobs.module.css';
 import { escapeInvisible } from '../../../shared/path.ts';
 import { lettersOf } from '../../../shared/perms.ts';
@@ -17,6 +13,8 @@ import { DeleteDialog } from '../node/delete-dialog.tsx';
 import { nullChange } from '../past/current-state-section.tsx';
 import type { ComparisonSides } from './compare-form.tsx';
 import { useCompareTexts } from './en.ts';
+import { TakeLines } from './line-differences.tsx';
+import { useBothNodes, useSideNames } from './use-sides.ts';
 
 interface DifferenceDetailProps {
   readonly job: string;
@@ -48,15 +46,12 @@ export function DifferenceDetail({
 }: DifferenceDetailProps) {
   const t = useCompareTexts();
   const [isDeleting, setDeleting] = useState(false);
-  const otherPath = movedPath(path, compared.path, compared.other);
-  const ours = useQuery(comparedNodeQuery(job, currentEnsemble, path));
-  const theirs = useQuery(comparedNodeQuery(job, compared.ensemble ?? currentEnsemble, otherPath));
-  const error = ours.error ?? theirs.error;
+  const { ours: a, theirs: b, otherPath, error } = useBothNodes(job, compared, path);
+  const { here, there } = useSideNames(compared);
   if (error !== null) return <ErrorNote error={error} />;
-  const [a, b] = [ours.data, theirs.data];
   if (a === undefined || b === undefined) return null;
   if (a === null && b === null) return <p>{t('gone')}</p>;
-  const labels = { beforeLabel: t('here'), afterLabel: t('there') };
+  const labels = { beforeLabel: here, afterLabel: there };
   const isMasked = a?.isMasked === true || b?.isMasked === true;
   const dataNote = isMasked
     ? 'data.masked'
@@ -68,14 +63,12 @@ export function DifferenceDetail({
   return (
     <>
       <dl className={css.facts}>
-        <dt>{t('here')}</dt>
+        <dt>{here}</dt>
         <dd className="mono">
           {a === null ? '—' : <ZnodeLink path={path}>{escapeInvisible(path)}</ZnodeLink>}
         </dd>
-        <dt>{t('there')}</dt>
-        <dd className="mono">
-          {b === null ? '—' : escapeInvisible(`${compared.ensemble ?? ''} ${otherPath}`.trimStart())}
-        </dd>
+        <dt>{there}</dt>
+        <dd className="mono">{b === null ? '—' : escapeInvisible(otherPath)}</dd>
       </dl>
       {detail?.includes('kind') === true ? <p>{t('kind.note')}</p> : null}
       <h3>{t('data')}</h3>
@@ -84,6 +77,13 @@ export function DifferenceDetail({
       ) : (
         <p>{t(dataNote)}</p>
       )}
+      {a && b && !isMasked ? (
+        <TakeLines
+          ours={a}
+          theirs={b}
+          source={compared.ensemble === undefined ? escapeInvisible(otherPath) : there}
+        />
+      ) : null}
       {a === null || b === null || detail?.includes('acl') === true ? (
         <>
           <h3>{t('acl')}</h3>

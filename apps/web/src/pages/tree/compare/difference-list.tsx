@@ -1,5 +1,5 @@
 import type { JobItem, JobView } from '@vivarium/contract';
-import { useMemo } from 'react';
+import { type ReactNode, useMemo } from 'react';
 import { useJobTexts } from '../../../shared/jobs/en.ts';
 import { whatName } from '../../../shared/jobs/job-labels.ts';
 import { compareNames, escapeInvisible } from '../../../shared/path.ts';
@@ -7,21 +7,24 @@ import { ZnodeName } from '../../../shared/ui/name.tsx';
 import { LongTable } from '../../../shared/ui/table/long-table.tsx';
 import type { RowSelection } from '../../../shared/ui/table/table.tsx';
 import css from './compare.module.css';
+import type { ComparisonSides } from './compare-form.tsx';
 import { useCompareTexts } from './en.ts';
+import { relativePath } from './filter-differences.ts';
+import { RowDiff } from './line-differences.tsx';
+import { useEnsembleNames } from './use-sides.ts';
 
 const SIGNS: Readonly<Record<string, string>> = { onlyHere: '−', onlyOther: '+', differs: '≠' };
 const ASPECTS = ['data', 'acl', 'counter', 'kind', 'MASKED', 'NOAUTH'] as const;
 
-const canApply = ({ what, detail }: JobItem): boolean =>
-  what === 'onlyOther' || (what === 'differs' && detail?.includes('kind') !== true);
-
-/** Returns a path without the compared root, which all rows share. The root itself keeps its path. */
-const relative = (path: string, root: string): string =>
-  path === root ? path : path.slice(root === '/' ? 1 : root.length + 1);
+/** A row reads both values to show their diff, unless one is larger than this. */
+const DIFFED_BYTES_MAX = 65_536;
 
 interface DifferenceListProps {
   readonly job: JobView;
+  readonly compared: ComparisonSides;
+  /** The items that match the filter. */
   readonly items: readonly JobItem[];
+  readonly isComplete: boolean;
   readonly shown: string | undefined;
   readonly chosen: ReadonlySet<string>;
   readonly onChoose: (paths: ReadonlySet<string>) => void;
@@ -29,30 +32,61 @@ interface DifferenceListProps {
 }
 
 /** Lists the differences, each with a check box if it can be applied. */
-export function DifferenceList({ job, items, shown, chosen, onChoose, onOpen }: DifferenceListProps) {
+export function DifferenceList({
+  job,
+  compared,
+  items,
+  isComplete,
+  shown,
+  chosen,
+  onChoose,
+  onOpen,
+}: DifferenceListProps) {
   const t = useCompareTexts();
   const tJob = useJobTexts();
+  const names = useEnsembleNames(compared);
   // Sort only the complete list, so that no row moves while results arrive.
-  const isComplete = job.endedAtMs !== null && items.length === job.items;
   const rows = useMemo(
     () => (isComplete ? items.toSorted((a, b) => compareNames(a.path, b.path)) : items),
     [items, isComplete],
   );
-  const applicable = rows.filter(canApply).map(({ path }) => path);
+  const canApply = ({ what, path, detail }: JobItem): boolean =>
+    what === 'onlyOther' ||
+    (what === 'onlyHere' && path !== job.path) ||
+    (what === 'differs' && detail?.includes('kind') !== true);
+  // A delete must be selected on purpose, so "Select all" leaves it out.
+  const applicable = rows.filter((row) => canApply(row) && row.what !== 'onlyHere').map(({ path }) => path);
+  const whatOf = ({ what }: JobItem): string =>
+    names === null || !what.startsWith('only')
+      ? whatName(what, tJob)
+      : t('onlyIn', { name: what === 'onlyHere' ? names.here : names.there });
   const aspectsOf = ({ detail, nodes }: JobItem): string =>
     nodes === null
       ? ASPECTS.filter((each) => detail?.includes(each))
           .map((each) => t(`aspect.${each}`))
           .join(' · ')
       : t('nodes', { n: nodes });
+  const detailsOf = (item: JobItem): ReactNode => {
+    const { what, path, detail, bytes } = item;
+    if (what !== 'differs' || !detail?.includes('data') || (bytes ?? 0) > DIFFED_BYTES_MAX)
+      return aspectsOf(item);
+    return (
+      <>
+        {detail === 'data' ? null : `${aspectsOf(item)} · `}
+        <RowDiff job={job.id} compared={compared} path={path}>
+          {detail === 'data' ? aspectsOf(item) : null}
+        </RowDiff>
+      </>
+    );
+  };
   const selection: RowSelection<JobItem> = {
-    all: chosen.size === 0 ? 'none' : chosen.size === applicable.length ? 'all' : 'some',
+    all: chosen.size === 0 ? 'none' : applicable.every((path) => chosen.has(path)) ? 'all' : 'some',
     isByBoxOnly: true,
     allLabel: t('all'),
     label: ({ path }) => t('choose', { path: escapeInvisible(path) }),
     has: ({ path }) => chosen.has(path),
     isLocked: (item) => !canApply(item),
-    onAll: (isOn) => onChoose(new Set(isOn && isComplete ? applicable : [])),
+    onAll: (isOn) => onChoose(new Set(isOn && isComplete ? [...chosen, ...applicable] : [])),
     onToggle: (_, item) => {
       const next = new Set(chosen);
       if (!next.delete(item.path) && canApply(item)) next.add(item.path);
@@ -74,25 +108,27 @@ export function DifferenceList({ job, items, shown, chosen, onChoose, onOpen }: 
         selection={selection}
         className={css.rows}
         isFlush
-        empty={job.state === 'done' && job.items === 0 ? t('equal') : ''}
+        empty={job.state === 'done' && isComplete ? t(job.items === 0 ? 'equal' : 'filter.none') : ''}
         onOpen={({ path }) => onOpen(path)}
+        onMove={({ path }) => onOpen(path)}
         columns={[
           {
             head: t('detail'),
-            cell: ({ path }) => <ZnodeName of={relative(path, job.path)} />,
+            cell: ({ path }) => <ZnodeName of={relativePath(path, job.path)} />,
             title: ({ path }) => escapeInvisible(path),
             variant: 'mono',
           },
           {
             head: t('column.what'),
-            width: 110,
-            cell: ({ what }) => (
+            width: names === null ? 110 : 170,
+            title: whatOf,
+            cell: (item) => (
               <>
-                <span aria-hidden="true">{SIGNS[what] ?? '?'}</span> {whatName(what, tJob)}
+                <span aria-hidden="true">{SIGNS[item.what] ?? '?'}</span> {whatOf(item)}
               </>
             ),
           },
-          { head: t('column.aspects'), hideBelow: 640, width: 150, cell: aspectsOf, title: aspectsOf },
+          { head: t('column.aspects'), hideBelow: 560, cell: detailsOf },
         ]}
       />
       {job.itemsFound > job.items ? (

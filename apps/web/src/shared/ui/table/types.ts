@@ -104,6 +104,8 @@ export interface CommonProps<Row> {
   readonly current?: string | number | null | undefined;
   /** Runs on Enter, and on a click unless the click selects. */
   readonly onOpen?: ((row: Row) => void) | undefined;
+  /** Runs when a key has moved the cursor to a row. */
+  readonly onMove?: (row: Row) => void;
   /** Receives the keys that the table does not use, with the row of the cursor. */
   readonly onKey?: (event: KeyboardEvent, row: Row) => void;
   readonly menu?: ((row: Row) => readonly MenuItem[]) | undefined;

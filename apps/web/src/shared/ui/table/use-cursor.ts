@@ -89,6 +89,8 @@ export function useCursor<Row>(props: CommonProps<Row>, lines: Lines<Row>, long?
     show(to);
     if (isRange) extend(to);
     else selection?.onRangeEnd?.();
+    const row = lines.at(to)?.row;
+    if (row !== undefined) props.onMove?.(row);
   };
   const openMenu = (at: number, where: OpenedMenu<Row>['at'] | null): boolean => {
     const row = lines.at(at)?.row;

@@ -1,0 +1,110 @@
+// @module-tag ci
+// @module-tag needs-linux
+import { mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { ZooKeeper } from '@vivarium/client';
+import { lineLogger, startServer, zooConfigFrom } from '@vivarium/host';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { launcher, run } from './built.ts';
+
+const dir = mkdtempSync(join(tmpdir(), 'vivarium-import-'));
+let server: Awaited<ReturnType<typeof startServer>>;
+let zk: ZooKeeper;
+
+beforeAll(async () => {
+  const config = { dataDir: join(dir, 'member'), clientPortAddress: '127.0.0.1', clientPort: '0' };
+  server = await startServer(zooConfigFrom(config), { logger: lineLogger(() => undefined) });
+  zk = new ZooKeeper(`127.0.0.1:${server.clientPort}`);
+});
+afterAll(async () => {
+  await zk.close();
+  await server.stop();
+  rmSync(dir, { recursive: true });
+});
+
+const vivarium = (...args: string[]) =>
+  run(launcher, [
+    ...args,
+    '--connect',
+    `127.0.0.1:${server.clientPort}`,
+    '--admin-port',
+    '0',
+    '--data',
+    join(dir, 'state'),
+  ]);
+const valueAt = async (path: string) => Buffer.from((await zk.getData(path)).data ?? []).toString();
+
+function files(name: string, contents: Record<string, string>): string {
+  for (const [file, text] of Object.entries(contents)) {
+    mkdirSync(dirname(join(dir, name, file)), { recursive: true });
+    writeFileSync(join(dir, name, file), text);
+  }
+  return join(dir, name);
+}
+
+it('strips no directory, and replaces valid JSON with a syntax error only on request', async () => {
+  const source = files('solr', { 'conf/solrconfig.xml': '<config/>', 'conf/a.json': '{}', '.git/HEAD': 'x' });
+  expect(await vivarium('import', source, '--target', '/solr/', '--write')).toMatchObject({
+    code: 0,
+    stderr: '',
+  });
+  expect((await zk.getChildren('/solr')).children).toEqual(['conf']);
+  files('solr', { 'conf/a.json': '{,}' });
+  const refused = await vivarium('import', source, '--target', '/solr', '--write');
+  expect([refused.code, refused.stderr, await valueAt('/solr/conf/a.json')]).toEqual([
+    1,
+    expect.stringContaining('--allow-broken'),
+    '{}',
+  ]);
+  const allowed = await vivarium(
+    'import',
+    source,
+    '--target',
+    '/solr',
+    '--write',
+    '--allow-broken',
+    '--json',
+  );
+  expect(JSON.parse(allowed.stdout)).toMatchObject({
+    outcome: 'done',
+    rows: [{ op: 'change', path: '/solr/conf/a.json', oldBytes: 2, newBytes: 3, warnings: ['breaksJson'] }],
+    job: { state: 'done', counts: { changed: 1 }, undo: expect.any(String) },
+  });
+});
+
+it('shows no known secret with --diff, and writes nothing without an answer', async () => {
+  const source = files('secrets', { 'config/users/alice': 'SCRAM hunter2', plain: 'visible' });
+  const { code, stdout } = await vivarium('import', source, '--target', '/kafka', '--diff');
+  expect(stdout).toMatch(/alice {2}\(13 B\)[\s\S]*\| \+ visible[\s\S]*Nothing was written/);
+  expect([code, stdout.includes('hunter2'), await zk.exists('/kafka')]).toEqual([1, false, null]);
+});
+
+it('rejects a symbolic link, an ambiguous file and a directory that is not empty', async () => {
+  const linked = files('linked', { a: '1', 'ambiguous.txt': '/app=key=value\n' });
+  symlinkSync('a', join(linked, 'b'));
+  const results = [
+    await vivarium('import', linked, '--target', '/linked', '--write'),
+    await vivarium('import', join(linked, 'ambiguous.txt'), '--target', '/app', '--write'),
+    await vivarium('export', '/', '--to', linked),
+  ];
+  expect(results.map(({ code, stderr }) => `${code} ${stderr}`)).toEqual(
+    [/^1 .*symbolic link/, /^1 .*--format/, /^1 .*new or empty/].map((each) => expect.stringMatching(each)),
+  );
+});
+
+it('exits with 1 if an export omits a value, and with 3 if --check cannot compare one', async () => {
+  await zk.create('/closed', '');
+  await zk.create('/closed/open', '1');
+  await zk.create('/closed/key', '1', { acl: [{ scheme: 'ip', id: '192.0.2.1', perms: 31 }] });
+  const to = join(dir, 'closed');
+  const { code, stdout } = await vivarium('export', '/closed', '--to', to, '--json');
+  expect([code, JSON.parse(stdout).omitted[0].path, readdirSync(to).sort()]).toEqual([
+    1,
+    '/closed/key',
+    ['.vivarium-partial', 'open'],
+  ]);
+  expect(
+    (await vivarium('import', files('closed', { key: '1' }), '--target', '/closed', '--check')).code,
+  ).toBe(3);
+});
