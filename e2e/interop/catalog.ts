@@ -59,6 +59,7 @@ import { slowIndexSuite } from './suites/slow-index.ts';
 import { slowLinksSuite } from './suites/slow-links.ts';
 import { socksProxySuite } from './suites/socks-proxy.ts';
 import { starvedDashboardSuite } from './suites/starved-dashboard.ts';
+import { stormSuite } from './suites/storm/suite.ts';
 import { strayVotersSuite } from './suites/stray-voters.ts';
 import { subtreeReadingSuite } from './suites/subtree-reading.ts';
 import { tlsSuite } from './suites/tls.ts';
@@ -78,6 +79,7 @@ export const SUITES: readonly Suite[] = [
   mixedEnsemblesSuite,
   failoverSuite.commonSetUps,
   restoreSuite,
+  stormSuite,
   installSuite,
   dashboardKillsSuite,
   embeddedKillsSuite,

@@ -41,6 +41,7 @@ export const lowRateDrills: readonly Drill[] = [
     rule: 'session-expired',
     says: ['expired'],
     advises: ['keep expiring'],
+    needsLog: true,
     consequences: ['session-churn'],
     // The dashboard reads `mntr` every 24 s, and must see the counter rise three times.
     secondsMin: 100,

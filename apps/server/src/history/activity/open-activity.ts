@@ -118,7 +118,7 @@ export async function openActivity(deps: ActivityDeps, log: EventLog, stack: Clo
   recordChanges(deps, log, stack);
   const owners = new EphemeralOwnerLookup(deps.treeIndex);
   stack.defer(deps.sessions.onDump((dumps) => owners.noteDumps(dumps)));
-  const { seen, openGap } = stack.use(watchChanges({ ...deps, owners }, log));
+  const { unlogged, unloggedRevision, openGap } = stack.use(watchChanges({ ...deps, owners }, log));
   const earlier = (await readEarlierList(dir)).map(
     ({ id: _id, ...line }): LoggedEvent => ({ kind: 'highlight', ...line }),
   );
@@ -137,8 +137,8 @@ export async function openActivity(deps: ActivityDeps, log: EventLog, stack: Clo
     },
     replica: () => transactions.reader,
     masks: deps.masks,
-    unlogged: () => [...earlier, ...seen.open],
-    unloggedRevision: () => seen.revision,
+    unlogged: () => [...earlier, ...unlogged()],
+    unloggedRevision,
     openGap,
     wallMs,
     past: () => pastOf(status.viewModel.current, earlierRuns),

@@ -1,6 +1,13 @@
 import { useNavigate, useParams } from '@tanstack/react-router';
 import { useRef, useState } from 'react';
 import { keyOfEntry } from '../../shared/activity/entry-key.ts';
+import css from '../../shared/activity/feed/activity.module.css';
+import { type ChangeRow, wantsRecords } from '../../shared/activity/feed/audit/change-rows.ts';
+import { useChangesTexts } from '../../shared/activity/feed/audit/en.ts';
+import { useOpenChange } from '../../shared/activity/feed/audit/use-changes.ts';
+import { auditQueryOf, isAuditOnly } from '../../shared/activity/feed/feed-filters.ts';
+import { FeedTable } from '../../shared/activity/feed/feed-table.tsx';
+import { useFeed } from '../../shared/activity/feed/use-feed.ts';
 import { TapBehindNote } from '../../shared/connection/tap-behind.tsx';
 import { currentEnsemble } from '../../shared/http/address.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
@@ -14,23 +21,17 @@ import { Heading } from '../../shared/ui/page-heading.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
 import type { ActivitySearch } from '../../shared/url/activity-search.ts';
-import css from './activity.module.css';
 import { AuditBar } from './audit/audit-bar.tsx';
 import { ChangePane } from './audit/change-pane.tsx';
-import { type ChangeRow, wantsRecords } from './audit/change-rows.ts';
-import { useChangesTexts } from './audit/en.ts';
 import { JobPage } from './audit/job-page.tsx';
-import { useOpenChange } from './audit/use-changes.ts';
 import { DetailsPane } from './details-pane.tsx';
 import { ExportMenu } from './export-menu.tsx';
-import { auditQueryOf, isAuditOnly, NOTHING_OPEN, useFeedAddress } from './feed-address.ts';
+import { NOTHING_OPEN, useFeedAddress } from './feed-address.ts';
 import { FeedEnd, useFeedStates } from './feed-notes.tsx';
 import { FeedSearchField } from './feed-search-field.tsx';
-import { FeedTable } from './feed-table.tsx';
 import { FeedFilters, FeedTabs } from './feed-tabs.tsx';
 import { RangePicker } from './range-picker.tsx';
 import { treeBeforeRow } from './tree-before.ts';
-import { useFeed } from './use-feed.ts';
 
 /** Shows the feed, or the job that the address names. */
 export function ActivityPage() {
@@ -103,7 +104,7 @@ function FeedPage() {
     <>
       <FeedSearchField ref={field} search={search} onGo={go} />
       <RangePicker search={search} onGo={go} />
-      <ExportMenu search={search} page={page} />
+      <ExportMenu search={search} feed={feed} />
     </>
   );
   return (

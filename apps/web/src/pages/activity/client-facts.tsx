@@ -1,10 +1,10 @@
 import { Link } from '@tanstack/react-router';
 import type { ActivityClient } from '@vivarium/contract';
 import { clientName, sessionIdOf } from '../../shared/activity/entry-line.ts';
+import { useFeedLineTexts } from '../../shared/activity/feed/feed-line.ts';
 import { currentEnsemble } from '../../shared/http/address.ts';
 import { sourceHas } from '../../shared/source.ts';
 import { Fact } from '../../shared/ui/facts.tsx';
-import { useFeedLineTexts } from './feed-line.ts';
 
 /** The address and the session id of a client. With `isLast`, it is the last of several. */
 export function ClientFacts({

@@ -1,8 +1,8 @@
 import { useQuery } from '@tanstack/react-query';
 import type { ActivityWrite } from '@vivarium/contract';
+import { useFeedTexts } from '../../shared/activity/feed/en.ts';
 import { deletedBelowQuery } from '../../shared/api/activity.ts';
 import { displayPath } from '../../shared/path.ts';
-import { useFeedTexts } from './en.ts';
 
 const SHOWN_MAX = 20;
 

@@ -4,6 +4,8 @@ import type { ActivityEntry, ActivityWrite } from '@vivarium/contract';
 import { pathOfEntry, timeOf } from '../../shared/activity/entry-key.ts';
 import { bareWriteLine, sessionIdOf } from '../../shared/activity/entry-line.ts';
 import { EntryText } from '../../shared/activity/entry-text.tsx';
+import { useFeedTexts } from '../../shared/activity/feed/en.ts';
+import { feedLine, useFeedLineTexts } from '../../shared/activity/feed/feed-line.ts';
 import { writesBeforeQuery } from '../../shared/api/activity.ts';
 import { currentEnsemble } from '../../shared/http/address.ts';
 import { authorName } from '../../shared/i18n/author-name.ts';
@@ -19,9 +21,7 @@ import type { ActivitySearch } from '../../shared/url/activity-search.ts';
 import { ClientFacts } from './client-facts.tsx';
 import { DeletedBelow } from './deleted-below.tsx';
 import css from './details.module.css';
-import { useFeedTexts } from './en.ts';
 import { type FeedAddress, NOTHING_OPEN } from './feed-address.ts';
-import { feedLine, useFeedLineTexts } from './feed-line.ts';
 import { GroupDetails } from './group-details.tsx';
 import { PastTreeLink } from './past-tree-link.tsx';
 import { SessionEndDetails, sessionEndTitle } from './session-end-details.tsx';
@@ -93,7 +93,7 @@ function WriteDetails({ write }: { readonly write: ActivityWrite }) {
       <Facts>
         <Fact name={t(isNoticed ? 'time.noticed' : 'time')}>{formatTimestamp(atMs)}</Fact>
         <ClientFacts client={client} />
-        {sourceHas('sessions') && !op.endsWith('Session') ? (
+        {sourceHas('sessions') && !op.endsWith('Session') && (who !== null || !client.own) ? (
           <Fact name={t('person')}>{who === null ? t('notSent') : authorName(who, tCommon)}</Fact>
         ) : null}
         {job === null ? null : <JobFact job={job} />}

@@ -1,5 +1,9 @@
-import type { ActivityPage } from '@vivarium/contract';
 import { Download, Link2 } from 'lucide-react';
+import { useChangesTexts } from '../../shared/activity/feed/audit/en.ts';
+import { useFeedTexts } from '../../shared/activity/feed/en.ts';
+import { auditQueryOf } from '../../shared/activity/feed/feed-filters.ts';
+import { liveRangeOf, rangeOf, serverNowMs } from '../../shared/activity/feed/time-range.ts';
+import type { Feed } from '../../shared/activity/feed/use-feed.ts';
 import { exportAuditMutation } from '../../shared/api/audit.ts';
 import { useSubmit } from '../../shared/api/use-submit.ts';
 import { useFaultText } from '../../shared/i18n/language.ts';
@@ -10,18 +14,15 @@ import { Menu, type MenuItem } from '../../shared/ui/menu.tsx';
 import { saveText } from '../../shared/ui/save-file.ts';
 import { showToast } from '../../shared/ui/toast.ts';
 import type { ActivitySearch } from '../../shared/url/activity-search.ts';
-import { useChangesTexts } from './audit/en.ts';
-import { useFeedTexts } from './en.ts';
-import { auditQueryOf } from './feed-address.ts';
-import { liveRangeOf, rangeOf, serverNowMs } from './time-range.ts';
+import { useFeedText } from './use-feed-text.ts';
 
 /** Buttons that copy a link to the feed, and export its entries or the matching audit records. */
 export function ExportMenu({
   search,
-  page,
+  feed: { page, rows = [], olderThanMs, hasOlderActions },
 }: {
   readonly search: ActivitySearch;
-  readonly page: ActivityPage | undefined;
+  readonly feed: Feed;
 }) {
   const t = useFeedTexts();
   const tChanges = useChangesTexts();
@@ -47,6 +48,17 @@ export function ExportMenu({
       onError: (fault) => showToast(`${fault.code}: ${faultText(fault).meaning}`),
     });
   };
+  const textOf = useFeedText();
+  const text: MenuItem = {
+    id: 'text',
+    text: t('export.text'),
+    disabled: rows.length === 0,
+    run: () =>
+      void copyText(
+        textOf(rows, olderThanMs !== null || hasOlderActions),
+        t('export.copied', { n: rows.length }),
+      ),
+  };
   const events: MenuItem = {
     id: 'events',
     text: t('export.events'),
@@ -70,7 +82,7 @@ export function ExportMenu({
             <span className="unseen-on-phone">{t('export')}</span>
           </>
         }
-        items={sourceHas('writes') ? [events, audit] : [events]}
+        items={sourceHas('writes') ? [text, events, audit] : [text, events]}
       />
     </>
   );

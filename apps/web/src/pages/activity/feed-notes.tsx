@@ -1,4 +1,9 @@
 import type { ActivityPage } from '@vivarium/contract';
+import { useChangesTexts } from '../../shared/activity/feed/audit/en.ts';
+import { type FeedTranslate, useFeedTexts } from '../../shared/activity/feed/en.ts';
+import { isAuditOnly } from '../../shared/activity/feed/feed-filters.ts';
+import { liveRangeOf } from '../../shared/activity/feed/time-range.ts';
+import type { Feed } from '../../shared/activity/feed/use-feed.ts';
 import { formatTimestamp } from '../../shared/i18n/format.ts';
 import { useJobTexts } from '../../shared/jobs/en.ts';
 import { sourceHas } from '../../shared/source.ts';
@@ -7,11 +12,7 @@ import { useStream } from '../../shared/stores/stream-store.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { VisibilityLink } from '../../shared/ui/visibility-link.tsx';
 import type { ActivitySearch } from '../../shared/url/activity-search.ts';
-import { useChangesTexts } from './audit/en.ts';
-import { type FeedTranslate, useFeedTexts } from './en.ts';
-import { type FeedAddress, isAuditOnly, NOTHING_OPEN } from './feed-address.ts';
-import { liveRangeOf } from './time-range.ts';
-import type { Feed } from './use-feed.ts';
+import { type FeedAddress, NOTHING_OPEN } from './feed-address.ts';
 
 interface NotesProps {
   readonly feed: Feed;

@@ -1,13 +1,13 @@
 import { isPublicSearch, readSessionSearch } from '@vivarium/contract';
 import { type Ref, useEffect, useEffectEvent, useState } from 'react';
+import css from '../../shared/activity/feed/activity.module.css';
+import { useFeedTexts } from '../../shared/activity/feed/en.ts';
 import { sessionAliasMutation } from '../../shared/api/activity.ts';
 import { useSubmit } from '../../shared/api/use-submit.ts';
 import { useFaultText } from '../../shared/i18n/language.ts';
 import { SearchField } from '../../shared/ui/field.tsx';
 import { getTypingDelay } from '../../shared/ui/typing-delay.ts';
 import type { ActivitySearch } from '../../shared/url/activity-search.ts';
-import css from './activity.module.css';
-import { useFeedTexts } from './en.ts';
 import { type FeedAddress, NOTHING_OPEN } from './feed-address.ts';
 
 const TYPING_MS = 400;

@@ -3,13 +3,13 @@ import type { FoldGroup, FoldQuery } from '@vivarium/contract';
 import { useState } from 'react';
 import { bareWriteLine, clientName } from '../../shared/activity/entry-line.ts';
 import { EntryText } from '../../shared/activity/entry-text.tsx';
+import { useFeedLineTexts } from '../../shared/activity/feed/feed-line.ts';
 import { foldQuery, writesQuery } from '../../shared/api/activity.ts';
 import { formatCount, formatTime } from '../../shared/i18n/format.ts';
 import { displayPath } from '../../shared/path.ts';
 import { Button } from '../../shared/ui/button.tsx';
 import { useTableTexts } from '../../shared/ui/table/en.ts';
 import { Table } from '../../shared/ui/table/table.tsx';
-import { useFeedLineTexts } from './feed-line.ts';
 import { useExpandedRows } from './use-expanded-rows.tsx';
 
 const keyOfGroup = ({ op, path }: FoldGroup): string => `${op} ${path}`;

@@ -1,12 +1,12 @@
 import type { ChangeGroup, FoldQuery, ZnodeEntry } from '@vivarium/contract';
 import { entryLine } from '../../shared/activity/entry-line.ts';
 import { EntryText } from '../../shared/activity/entry-text.tsx';
+import { useFeedLineTexts } from '../../shared/activity/feed/feed-line.ts';
 import { formatCount, formatTime, formatTimestamp } from '../../shared/i18n/format.ts';
 import { Fact, Facts } from '../../shared/ui/facts.tsx';
 import { PathLink } from '../../shared/ui/links.tsx';
 import type { ActivitySearch } from '../../shared/url/activity-search.ts';
 import css from './details.module.css';
-import { useFeedLineTexts } from './feed-line.ts';
 import { FoldGroups } from './fold-groups.tsx';
 
 interface GroupDetailsProps {

@@ -1,5 +1,9 @@
 import { ChevronDown } from 'lucide-react';
 import { useState } from 'react';
+import css from '../../shared/activity/feed/activity.module.css';
+import { useFeedTexts } from '../../shared/activity/feed/en.ts';
+import { OPEN_END_MS } from '../../shared/activity/feed/feed-filters.ts';
+import { liveRangeOf, rangeOf } from '../../shared/activity/feed/time-range.ts';
 import { formatInputTime, formatShortStamp } from '../../shared/i18n/format.ts';
 import { useLoggedSpan } from '../../shared/past/use-logged-span.ts';
 import { sourceHas } from '../../shared/source.ts';
@@ -8,10 +12,7 @@ import { Field } from '../../shared/ui/field.tsx';
 import { Form } from '../../shared/ui/form.tsx';
 import { Popup, usePopup } from '../../shared/ui/popup.tsx';
 import { type ActivitySearch, LIVE_RANGES } from '../../shared/url/activity-search.ts';
-import css from './activity.module.css';
-import { useFeedTexts } from './en.ts';
-import { type FeedAddress, NOTHING_OPEN, OPEN_END_MS } from './feed-address.ts';
-import { liveRangeOf, rangeOf } from './time-range.ts';
+import { type FeedAddress, NOTHING_OPEN } from './feed-address.ts';
 
 /** Button for the time range: one that follows the present, or two fixed times. */
 export function RangePicker({

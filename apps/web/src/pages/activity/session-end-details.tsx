@@ -2,13 +2,13 @@ import type { SessionEndEntry } from '@vivarium/contract';
 import { keyOfEntry } from '../../shared/activity/entry-key.ts';
 import { entryLine } from '../../shared/activity/entry-line.ts';
 import { EntryText } from '../../shared/activity/entry-text.tsx';
+import type { FeedTranslate } from '../../shared/activity/feed/en.ts';
+import { useFeedLineTexts } from '../../shared/activity/feed/feed-line.ts';
 import { mentionsZooKeeper } from '../../shared/activity/mentions-zookeeper.ts';
 import { formatCount, formatTimestamp } from '../../shared/i18n/format.ts';
 import { Fact, Facts } from '../../shared/ui/facts.tsx';
 import { PathLink } from '../../shared/ui/links.tsx';
 import { ClientFacts } from './client-facts.tsx';
-import type { FeedTranslate } from './en.ts';
-import { useFeedLineTexts } from './feed-line.ts';
 
 export function sessionEndTitle({ how, count }: SessionEndEntry, t: FeedTranslate): string {
   return count === undefined || how === null

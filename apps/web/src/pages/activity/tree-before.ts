@@ -1,7 +1,7 @@
 import type { ActivityEntry } from '@vivarium/contract';
+import type { ChangeRow } from '../../shared/activity/feed/audit/change-rows.ts';
 import type { TreeSearch } from '../../shared/url/tree-search.ts';
 import { zxidBefore } from '../../shared/zxid.ts';
-import type { ChangeRow } from './audit/change-rows.ts';
 
 export interface PastTree {
   readonly atMs: number;

@@ -1,11 +1,11 @@
 import { useQuery } from '@tanstack/react-query';
 import type { ActivityWrite } from '@vivarium/contract';
+import { useFeedTexts } from '../../shared/activity/feed/en.ts';
 import { writtenTextsQuery } from '../../shared/api/history.ts';
 import { escapeInvisible } from '../../shared/path.ts';
 import { dialogCss } from '../../shared/ui/dialog.tsx';
 import { Diff } from '../../shared/ui/diff.tsx';
 import css from './details.module.css';
-import { useFeedTexts } from './en.ts';
 
 /** Shows the data of a znode before and after a write, from the history. */
 export function ValueChange({ write }: { readonly write: ActivityWrite }) {

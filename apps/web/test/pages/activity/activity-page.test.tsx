@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { act, fireEvent, screen } from '@testing-library/react';
 import type { ActivityEntry, EnsembleView, ActivityPage as Page, SessionEndEntry } from '@vivarium/contract';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { ActivityPage } from '../../../src/pages/activity/activity-page.tsx';
 import { PageBench, report, settle, textOf } from '../../page-bench.tsx';
 import { heldJob } from '../../shared/jobs/held-job.ts';
@@ -122,6 +122,25 @@ it.each<[Partial<SessionEndEntry>, RegExp]>([
   expect(textOf('activity-list')).toMatch(text);
   const icon = screen.getByTestId('activity-list').querySelector('[data-kind] svg');
   expect(icon?.getAttribute('class')?.includes('warn')).toBe(facts.how === 'expired');
+});
+
+it('copies the displayed rows as text, oldest first', async () => {
+  const writeText = vi.fn(async (_text: string) => undefined);
+  Object.defineProperty(navigator, 'clipboard', { value: { writeText }, configurable: true });
+  const later = { ...removal, atMs: 9_000, how: 'expired' as const, paths: ['/registry/$&\u202e'] };
+  await open(() => ({ ...quiet, entries: [removal, later] }));
+  fireEvent.click(screen.getByRole('button', { name: 'Export' }));
+  await settle();
+  fireEvent.click(screen.getByText('Copy as text'));
+  await settle();
+  expect(writeText.mock.calls[0]?.[0].split('\n')).toEqual([
+    expect.stringMatching(/^Times are in \S+\.$/),
+    expect.stringMatching(
+      /^19.* {2}Ephemeral znode \/registry\/pay-2 was removed · session 0x1000a3b5c7d0004$/,
+    ),
+    expect.stringMatching(/^19.* {2}Ephemeral znode \/registry\/\$&[ -~]+ was removed; its session expired/),
+    '',
+  ]);
 });
 
 it('pins a steady stream above newer rows, with its rate and its growth', async () => {

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { auditQueryOf, searchOfAudit } from '../../../src/pages/activity/feed-address.ts';
+import { searchOfAudit } from '../../../src/pages/activity/feed-address.ts';
+import { auditQueryOf } from '../../../src/shared/activity/feed/feed-filters.ts';
 import type { AuditParams } from '../../../src/shared/url/page-search.ts';
 
 const queryOf = (params: AuditParams) => auditQueryOf(searchOfAudit(params));

@@ -1,6 +1,6 @@
 import type { AuditRecord, JobView } from '@vivarium/contract';
 import { expect, it } from 'vitest';
-import { changeRows } from '../../../src/pages/activity/audit/change-rows.ts';
+import { changeRows } from '../../../src/shared/activity/feed/audit/change-rows.ts';
 
 const record = (seq: number, kind: string, job: string | null = null) =>
   ({ seq, kind, job, at: new Date(seq).toISOString(), who: 'ada', path: '/app' }) as AuditRecord;

@@ -1,7 +1,7 @@
 import type { EventLevel, ZnodeEntry } from '@vivarium/contract';
 import { parentOrNull } from '@vivarium/jute';
 import { isConfigPath, levelOfChange, sequenceParentOf, topOf } from '../store/change-levels.ts';
-import type { EventLog, LoggedZnode } from '../store/event-log.ts';
+import type { EventLog, JobAuthor, LoggedZnode } from '../store/event-log.ts';
 
 /** Repeats within one window share a line, ms. */
 export const WINDOW_MS = 60_000;
@@ -33,6 +33,7 @@ export class SeenChanges {
   revision = 0;
   readonly #log: EventLog;
   readonly #isOfApplication: (path: string) => boolean;
+  readonly #job: JobAuthor | undefined;
   readonly #lines = new Map<string, Line>();
   /** Number of lines in this window, by the limit that they count against. */
   readonly #used = new Map<string, number>();
@@ -41,14 +42,17 @@ export class SeenChanges {
   /** The keys of the lines of the latest windows. */
   #earlier: ReadonlySet<string>[] = [];
 
-  constructor(log: EventLog, isOfApplication: (path: string) => boolean) {
+  /** @param job set if all changes are the writes of this job */
+  constructor(log: EventLog, isOfApplication: (path: string) => boolean, job?: JobAuthor) {
+    this.#job = job;
     this.#log = log;
     this.#isOfApplication = isOfApplication;
   }
 
   /** The lines of the current window, which the log does not have yet. */
   get open(): LoggedZnode[] {
-    return [...this.#lines].map(([key, line]) => ({ ...line, level: this.#levelOf(key, line) }));
+    const job = this.#job && { job: this.#job };
+    return [...this.#lines].map(([key, line]) => ({ ...line, ...job, level: this.#levelOf(key, line) }));
   }
 
   /** @param owner the session that owned a deleted ephemeral znode */

@@ -5,7 +5,7 @@ import type { ApplicationRegistry } from '../../../features/applications/applica
 import type { Status } from '../../../source/source.ts';
 import { type AuditLog, UNKNOWN_COUNTER } from '../../../storage/audit/audit-log.ts';
 import type { StreamHub } from '../../../stream/hub.ts';
-import type { EventLog } from '../store/event-log.ts';
+import type { EventLog, JobAuthor, LoggedZnode } from '../store/event-log.ts';
 import { LATE_MS } from '../store/person-actions.ts';
 import type { EphemeralOwnerLookup } from './ephemeral-owners.ts';
 import { SeenChanges, WINDOW_MS } from './seen-changes.ts';
@@ -18,6 +18,23 @@ export interface UnwatchedPeriod {
   readonly atMs: number;
 }
 
+interface ChangeWatch {
+  /** The changes by other clients. */
+  readonly seen: SeenChanges;
+  /** The lines of the current window, with those of jobs. */
+  unlogged(): LoggedZnode[];
+  /** Changes whenever `unlogged` does. */
+  unloggedRevision(): number;
+  openGap(): UnwatchedPeriod | null;
+  close(): void;
+}
+
+interface OwnWrite {
+  readonly left: number;
+  readonly untilMs: number;
+  readonly job: JobAuthor | undefined;
+}
+
 interface ChangeSources {
   readonly hub: StreamHub;
   readonly status: Pick<Status, 'viewModel'>;
@@ -26,19 +43,34 @@ interface ChangeSources {
   readonly owners?: Pick<EphemeralOwnerLookup, 'created' | 'deleted'>;
 }
 
-/** Records the changes by other clients that the watch reports, and the times in which there was no watch. */
+/** Records the changes by other clients and by jobs that the watch reports, and the times in which there was no watch. */
 export function watchChanges(
   { hub, status, audit, applications, owners }: ChangeSources,
   log: EventLog,
-): { readonly seen: SeenChanges; openGap(): UnwatchedPeriod | null; close(): void } {
-  const seen = new SeenChanges(log, (path) => applications.lastOwned.some((root) => isWithin(path, root)));
+): ChangeWatch {
+  const isOfApplication = (path: string): boolean =>
+    applications.lastOwned.some((root) => isWithin(path, root));
+  const seen = new SeenChanges(log, isOfApplication);
+  const jobs = new Map<string, SeenChanges>();
+  let jobChanges = 0;
+  const changesOf = (job: JobAuthor | undefined): SeenChanges => {
+    if (job === undefined) return seen;
+    const changes = jobs.get(job.id) ?? new SeenChanges(log, isOfApplication, job);
+    jobs.set(job.id, changes);
+    return changes;
+  };
+  const flush = (): void => {
+    for (const changes of [seen, ...jobs.values()]) changes.flush();
+    jobs.clear();
+  };
   /** Vivarium's own writes whose events are still to come. The audit log has them, with their authors. */
-  const own = new Map<string, { readonly left: number; readonly untilMs: number }>();
-  const isOwn = (key: string): boolean => {
-    const { left = 0, untilMs = 0 } = own.get(key) ?? {};
-    if (left > 1) own.set(key, { left: left - 1, untilMs });
+  const own = new Map<string, OwnWrite>();
+  const takeOwn = (key: string): OwnWrite | undefined => {
+    const write = own.get(key);
+    if (write === undefined) return undefined;
+    if (write.left > 1) own.set(key, { ...write, left: write.left - 1 });
     else own.delete(key);
-    return hub.nowMs <= untilMs;
+    return hub.nowMs <= write.untilMs ? write : undefined;
   };
   /** Since when there is no watch: null if nothing was ever recorded, and undefined while there is one. */
   let pausedMs: number | null | undefined = endOfLastWatch(log);
@@ -46,7 +78,7 @@ export function watchChanges(
   const pause = (): void => {
     if (pausedMs !== undefined) return;
     pausedMs = hub.nowMs;
-    seen.flush();
+    flush();
     log.add({ kind: 'stopped' });
   };
   const noteSession = ({ state, isReadOnly, narrowedSinceMs }: ClientView): void => {
@@ -60,10 +92,11 @@ export function watchChanges(
   };
   noteSession(status.viewModel.view().client);
   const ends = [
-    audit.followWrites(({ op, path }, hasFailed) => {
+    audit.followWrites(({ op, path, job: id, who }, hasFailed) => {
       const key = `${op} ${path}`;
-      if (hasFailed) isOwn(key);
-      else own.set(key, { left: (own.get(key)?.left ?? 0) + 1, untilMs: hub.nowMs + LATE_MS });
+      const job = id == null ? undefined : { id, who };
+      if (hasFailed) takeOwn(key);
+      else own.set(key, { left: (own.get(key)?.left ?? 0) + 1, untilMs: hub.nowMs + LATE_MS, job });
     }),
     hub.followEach((each) => {
       if (each.kind === 'client') noteSession(each.client);
@@ -72,21 +105,26 @@ export function watchChanges(
       const key = `${op} ${each.path}`;
       if (op === 'create') owners?.created(each.path);
       const owner = op === 'delete' ? owners?.deleted(each.path, resumedMs, hub.nowMs) : undefined;
-      if (own.size > 0 && (isOwn(key) || isOwn(key.replace(/\d{10}$/, UNKNOWN_COUNTER)))) return;
-      seen.add(op, each.path, hub.nowMs, owner);
+      const write =
+        own.size === 0 ? undefined : (takeOwn(key) ?? takeOwn(key.replace(/\d{10}$/, UNKNOWN_COUNTER)));
+      if (write !== undefined && write.job === undefined) return;
+      if (write !== undefined) jobChanges += 1;
+      changesOf(write?.job).add(op, each.path, hub.nowMs, write === undefined ? owner : undefined);
     }),
   ];
   const timer = setInterval(() => {
-    seen.flush();
+    flush();
     for (const [key, { untilMs }] of own) if (untilMs < hub.nowMs) own.delete(key);
   }, WINDOW_MS);
   return {
     seen,
+    unlogged: () => [seen, ...jobs.values()].flatMap(({ open }) => open),
+    unloggedRevision: () => seen.revision + jobChanges,
     openGap: () => (pausedMs == null ? null : { fromMs: pausedMs, atMs: hub.nowMs }),
     close() {
       clearInterval(timer);
       for (const end of ends) end();
-      seen.flush();
+      flush();
       pause();
     },
   };

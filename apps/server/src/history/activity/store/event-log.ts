@@ -48,6 +48,11 @@ export interface LoggedChange
   readonly zookeeper: EnsembleAt;
 }
 
+export interface JobAuthor {
+  readonly id: string;
+  readonly who: string;
+}
+
 /** Changes of one znode, or below one, within a window of `SeenChanges`. */
 export interface LoggedZnode extends Omit<ZnodeEntry, 'group'> {
   readonly level: EventLevel;
@@ -58,6 +63,8 @@ export interface LoggedZnode extends Omit<ZnodeEntry, 'group'> {
   readonly isSequential?: boolean;
   /** The session that owned a deleted ephemeral znode. */
   readonly owner?: string;
+  /** Set for the writes of a job. Only users who do not get the job's own row see these lines. */
+  readonly job?: JobAuthor;
 }
 
 export type LoggedFacts =
@@ -268,7 +275,7 @@ function withinLimits(events: readonly LoggedEvent[]): LoggedEvent[] {
     outages: MIB / 2,
     states: MIB / 2,
     others: MIB / 2,
-    expiries: MIB,
+    expiries: MIB / 2,
     sessions: MIB,
     important: MIB,
     notable: MIB,
@@ -308,6 +315,7 @@ function shareOf(
   if (event.kind === 'outage') return 'outages';
   if (event.kind === 'state' || event.kind === 'statesEnd') return 'states';
   if (event.kind === 'expiries') return 'expiries';
+  if (event.kind === 'zxid') return 'sessions';
   if (event.kind === 'sessionEnd') return event.how === 'expired' ? 'expiries' : 'sessions';
   if (event.kind === 'client') return event.role === undefined ? 'addresses' : 'roles';
   return event.kind === 'application' ? 'changes' : 'others';

@@ -6,8 +6,10 @@ import { auditFiles } from '../../../storage/audit/audit-files.ts';
 import type { AuditLog } from '../../../storage/audit/audit-log.ts';
 import { readBack } from '../../../storage/files/whole-lines.ts';
 
-/** Maximum number of actions kept in memory. */
+/** Maximum number of actions kept in memory. The writes of jobs have a limit of their own, so they push out nothing else. */
 const RETAINED_MAX = 20_000;
+/** One reading stops after this many actions. */
+const READ_MAX = 500_000;
 const AGE_MAX_MS = 30 * DAY_MS;
 /**
  * Tolerances for matching a transaction to its audit record, ms. The transaction may be up to `LATE_MS` later than the
@@ -41,6 +43,8 @@ export class PersonActions {
   #actions: PersonAction[] = [];
   readonly #failed = new Set<number>();
   #lastSeq = 0;
+  /** Time of the newest action that was dropped. */
+  #cutMs = Number.NEGATIVE_INFINITY;
   #reading: Promise<void> = Promise.resolve();
 
   /** @param waitingJobs the IDs of the jobs that are waiting for approval, and so have done nothing yet */
@@ -72,7 +76,7 @@ export class PersonActions {
 
   /** Whether actions since `fromMs` may have been dropped, because there are too many. */
   isCutSince(fromMs: number): boolean {
-    return this.#actions.length >= RETAINED_MAX && (this.#actions[0]?.atMs ?? 0) >= fromMs;
+    return this.#cutMs >= fromMs;
   }
 
   async #read(): Promise<void> {
@@ -81,28 +85,41 @@ export class PersonActions {
     /** Paths of sequential znodes, by the sequence number of their create. */
     const made = new Map<unknown, string>();
     let newest = this.#lastSeq;
+    const counts = { jobWrites: 0, others: 0 };
     search: for (const file of (await auditFiles(this.#audit.path)).toReversed()) {
       for await (const { bytes } of readBack(file)) {
         for (const text of bytes.toString('utf8').split('\n').reverse()) {
           const line = parsed(text);
           if (line === null) continue;
-          if (line.seq <= this.#lastSeq || Date.parse(line.at) < oldestMs || actions.length >= RETAINED_MAX)
-            break search;
+          if (line.seq <= this.#lastSeq || Date.parse(line.at) < oldestMs) break search;
           newest = Math.max(newest, line.seq);
           if (line.kind === 'outcome' && typeof line.path === 'string') made.set(line.of, line.path);
           if (line.kind === 'outcome') this.#outcome(line);
-          else if (this.#audit.owns(line) && line.path !== CANARY_PATH) actions.push(actionOf(line));
+          else if (this.#audit.owns(line) && line.path !== CANARY_PATH) {
+            const action = actionOf(line);
+            if (this.#isRetained(action, counts)) actions.push(action);
+            if (counts.others > RETAINED_MAX || counts.jobWrites > READ_MAX) break search;
+          }
         }
       }
     }
     if (newest === this.#lastSeq) return;
     this.#lastSeq = newest;
-    const all = [...this.#actions, ...actions.reverse()];
+    const earlier = this.#actions.toReversed().filter((action) => this.#isRetained(action, counts));
+    const all = [...actions, ...earlier].reverse();
     for (const approval of actions.filter(isApproval)) dateAtApproval(all, approval);
-    this.#actions = all.slice(-RETAINED_MAX).map((action) => {
+    this.#actions = all.map((action) => {
       const path = made.get(action.seq);
       return path === undefined ? action : { ...action, path };
     });
+  }
+
+  /** Counts an action against its limit. Call it for the newest action first. */
+  #isRetained({ kind, job, atMs }: PersonAction, counts: Record<'jobWrites' | 'others', number>): boolean {
+    const limit = kind === 'write' && job !== null ? 'jobWrites' : 'others';
+    counts[limit] += 1;
+    if (counts[limit] > RETAINED_MAX) this.#cutMs = Math.max(this.#cutMs, atMs);
+    return counts[limit] <= RETAINED_MAX;
   }
 
   #outcome({ of, outcome }: Line): void {

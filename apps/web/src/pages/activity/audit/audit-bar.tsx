@@ -1,4 +1,6 @@
 import type { AuditCheck } from '@vivarium/contract';
+import css from '../../../shared/activity/feed/activity.module.css';
+import { useChangesTexts } from '../../../shared/activity/feed/audit/en.ts';
 import { checkAuditMutation } from '../../../shared/api/audit.ts';
 import { useSubmit } from '../../../shared/api/use-submit.ts';
 import { pageUser } from '../../../shared/browser-storage.ts';
@@ -8,9 +10,7 @@ import { Dialog, DialogActions, dialogCss } from '../../../shared/ui/dialog.tsx'
 import { Field } from '../../../shared/ui/field.tsx';
 import { showToast } from '../../../shared/ui/toast.ts';
 import { type ActivitySearch, AUDIT_KINDS } from '../../../shared/url/activity-search.ts';
-import css from '../activity.module.css';
 import type { FeedAddress } from '../feed-address.ts';
-import { useChangesTexts } from './en.ts';
 
 /** A dashboard without accounts has one user. */
 const TEXT_FILTERS = pageUser ? (['who', 'op'] as const) : (['op'] as const);

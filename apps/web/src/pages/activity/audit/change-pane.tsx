@@ -2,6 +2,13 @@ import { Link } from '@tanstack/react-router';
 import { type AuditRecord, isReadOnlyJob } from '@vivarium/contract';
 import type { ReactNode } from 'react';
 import { BreakAtSlashes } from '../../../shared/activity/entry-text.tsx';
+import {
+  Outcome,
+  Sentence,
+  useUndoDisabledReason,
+} from '../../../shared/activity/feed/audit/change-parts.tsx';
+import type { ChangeRow } from '../../../shared/activity/feed/audit/change-rows.ts';
+import { useChangesTexts } from '../../../shared/activity/feed/audit/en.ts';
 import { currentEnsemble } from '../../../shared/http/address.ts';
 import { authorName } from '../../../shared/i18n/author-name.ts';
 import { formatTimestamp } from '../../../shared/i18n/format.ts';
@@ -18,9 +25,6 @@ import { ChangeDiff } from '../../../shared/undo/change-diff.tsx';
 import css from '../details.module.css';
 import { PastTreeLink } from '../past-tree-link.tsx';
 import { treeBeforeRow } from '../tree-before.ts';
-import { Outcome, Sentence, useUndoDisabledReason } from './change-parts.tsx';
-import type { ChangeRow } from './change-rows.ts';
-import { useChangesTexts } from './en.ts';
 import { JobDetails } from './job-details.tsx';
 
 const WITH_VALUES: readonly string[] = ['create', 'setData', 'delete', 'setACL'];

@@ -1,5 +1,8 @@
 import { Link } from '@tanstack/react-router';
 import { useState } from 'react';
+import { useChangesTexts } from '../../../shared/activity/feed/audit/en.ts';
+import { useOpenChange } from '../../../shared/activity/feed/audit/use-changes.ts';
+import { useFeed } from '../../../shared/activity/feed/use-feed.ts';
 import { currentEnsemble } from '../../../shared/http/address.ts';
 import { useJobTexts } from '../../../shared/jobs/en.ts';
 import { isHeld, jobTitle } from '../../../shared/jobs/job-labels.ts';
@@ -14,10 +17,7 @@ import { Pane, Panes } from '../../../shared/ui/pane.tsx';
 import css from '../details.module.css';
 import { PastTreeLink } from '../past-tree-link.tsx';
 import { treeBeforeRow } from '../tree-before.ts';
-import { useFeed } from '../use-feed.ts';
 import { ChangeBody, RecordFacts } from './change-pane.tsx';
-import { useChangesTexts } from './en.ts';
-import { useOpenChange } from './use-changes.ts';
 
 const ALL_JOBS = { kind: 'job', last: 'all' } as const;
 

@@ -1,17 +1,21 @@
 import { Link } from '@tanstack/react-router';
 import { ChevronDown, ChevronRight } from 'lucide-react';
 import { useSyncExternalStore } from 'react';
-import { LatestList } from '../../../shared/activity/latest-list.tsx';
 import { currentEnsemble } from '../../../shared/http/address.ts';
-import { useTranslate } from '../../../shared/i18n/language.ts';
+import { useTranslate, withWords } from '../../../shared/i18n/language.ts';
 import { escapeInvisible, shortPath } from '../../../shared/path.ts';
 import { useStore } from '../../../shared/store.ts';
 import { storedChoice } from '../../../shared/stores/stored-choice.ts';
 import { Button } from '../../../shared/ui/button.tsx';
+import { LazyBoundary } from '../../../shared/ui/lazy-boundary.tsx';
+import { lazyComponent } from '../../../shared/ui/lazy-component.tsx';
 import { Pane } from '../../../shared/ui/pane.tsx';
 import { useNodeTexts } from '../en.ts';
 import css from './tree-events.module.css';
 
+const FolderFeed = lazyComponent(
+  async () => (await withWords(import('../../../shared/activity/feed/folder-feed.tsx'))).FolderFeed,
+);
 const chosen = storedChoice('vivarium.treeEvents', ['bySize', 'open', 'closed']);
 const roomy = matchMedia('(min-height: 800px) and (min-width: 701px)');
 
@@ -40,7 +44,7 @@ export function TreeEvents({ folder }: { readonly folder: string }) {
       </span>
       {isOpen ? (
         <Link
-          to="/c/$conn/audit"
+          to="/c/$conn/activity"
           params={{ conn: currentEnsemble }}
           search={folder === '/' ? {} : { path: folder }}
         >
@@ -53,7 +57,9 @@ export function TreeEvents({ folder }: { readonly folder: string }) {
     <Pane title={t('events.title')} head={head}>
       {isOpen ? (
         <div className={css.list}>
-          <LatestList level="routine" path={folder} label={t('events.title')} />
+          <LazyBoundary fallback={null}>
+            <FolderFeed key={folder} folder={folder} label={t('events.title')} />
+          </LazyBoundary>
         </div>
       ) : null}
     </Pane>

@@ -4,7 +4,7 @@ import type { EnsemblePast } from '../../../../source/ensemble/past/ensemble-pas
 import type { SessionAliases } from '../../../../storage/session-aliases.ts';
 import type { UnwatchedPeriod } from '../../record/watch-changes.ts';
 import type { ClientRegistry } from '../../store/client-registry.ts';
-import type { EventLog, LoggedEvent } from '../../store/event-log.ts';
+import type { EventLog, JobAuthor, LoggedEvent, LoggedZnode } from '../../store/event-log.ts';
 import type { PersonAction, PersonActions } from '../../store/person-actions.ts';
 import type { ZxidMark } from './count-folds.ts';
 import { gapEntries, gapsOf, wasWatched } from './gaps.ts';
@@ -39,6 +39,8 @@ export interface ActivitySources {
   readonly openGap?: () => UnwatchedPeriod | null;
   /** Whether one watch covers the whole tree. */
   readonly watchesAll?: () => boolean;
+  /** Whether the user who asks does not get the row of a job. Its writes are then listed as ordinary changes. */
+  readonly isJobUnlisted?: ((job: JobAuthor) => boolean) | undefined;
 }
 
 export interface TimeRange {
@@ -53,6 +55,11 @@ export function filterDepsOf({ aliases, clients, replica }: ActivitySources): Fi
 /** Whether a path that the watch has reported may be shown. Only the tap's copy of the tree has the ACLs. */
 export function maySeeWatched({ replica }: ActivitySources, path: string): boolean {
   return replica()?.maySee(path) ?? true;
+}
+
+/** Whether a line of the watch is listed, instead of the row of the job that made its changes. */
+export function isLineListed({ isJobUnlisted }: ActivitySources, { job }: LoggedZnode): boolean {
+  return job === undefined || isJobUnlisted?.(job) === true;
 }
 
 /** Whether the log has what a watch on the whole tree saw in some part of a range. */
@@ -104,7 +111,14 @@ export function watchedEntries(
   const masksBelow = (below: string): boolean => masks.masksBelow(below);
   const maySee = (at: string): boolean => maySeeWatched(sources, at);
   return [
-    ...seenEntries({ events, actions, path, masksBelow, maySee }),
+    ...seenEntries({
+      events,
+      actions,
+      path,
+      masksBelow,
+      maySee,
+      isListed: (line) => isLineListed(sources, line),
+    }),
     ...gapEntries(gapsOf(stored, openGap?.()), fromMs, toMs),
   ];
 }

@@ -2,7 +2,7 @@ import type { NoticeFacts } from '@vivarium/contract';
 import { isWithin, parentOrNull } from '@vivarium/jute';
 import { isNamedByData } from '../../../notices/notice-list.ts';
 import { WINDOW_MS } from '../../record/seen-changes.ts';
-import type { LoggedEvent } from '../../store/event-log.ts';
+import type { LoggedEvent, LoggedZnode } from '../../store/event-log.ts';
 import type { PersonAction } from '../../store/person-actions.ts';
 import { isLineWithin, mayInclude } from './count-changes.ts';
 import type { TimedEntry } from './list-parts.ts';
@@ -27,6 +27,8 @@ export interface SeenRequest {
   readonly masksBelow: (path: string) => boolean;
   /** Whether the dashboard's identity may see a path. Default: it may. */
   readonly maySee?: (path: string) => boolean;
+  /** False for a line whose changes have another row. Default: true. */
+  readonly isListed?: (line: LoggedZnode) => boolean;
 }
 
 type Highlight = Extract<LoggedEvent, { kind: 'highlight' }> & {
@@ -35,7 +37,7 @@ type Highlight = Extract<LoggedEvent, { kind: 'highlight' }> & {
 
 /** Returns the entries for other clients' changes to the tree. Each change appears once, in its most specific form. */
 export function seenEntries(request: SeenRequest): TimedEntry[] {
-  const { events, actions, path = '/', masksBelow, maySee = () => true } = request;
+  const { events, actions, path = '/', masksBelow, maySee = () => true, isListed = () => true } = request;
   const lines = events.filter((event) => event.kind === 'znode');
   const highlights = events
     .filter(isOfOthers)
@@ -43,7 +45,7 @@ export function seenEntries(request: SeenRequest): TimedEntry[] {
   const highlighted = new Set<string | null>(highlights.map(({ facts }) => facts.path));
   const timesAtHighlights = (all: readonly { path: string | null; atMs: number }[]) =>
     timesBy(all.flatMap((each) => (highlighted.has(each.path) ? [[each.path, each.atMs]] : [])));
-  const own = timesAtHighlights(actions);
+  const own = timesAtHighlights([...actions, ...lines.filter((line) => !isListed(line))]);
   const seen = timesAtHighlights(lines);
   const ofApplications = timesBy(
     events.flatMap((each) => (each.kind === 'application' ? [[each.root, each.atMs]] : [])),
@@ -62,7 +64,7 @@ export function seenEntries(request: SeenRequest): TimedEntry[] {
   const hidden = new Map<number, number>();
   const znodes = lines.flatMap((line): TimedEntry[] => {
     const { kind, op, path: at, isBelow, count, firstAtMs, atMs, level } = line;
-    if (!isLineWithin(line, path) && !mayInclude(line, path)) return [];
+    if (!isListed(line) || (!isLineWithin(line, path) && !mayInclude(line, path))) return [];
     if (at !== null && !maySee(at)) {
       if (path === '/') hidden.set(atMs, (hidden.get(atMs) ?? 0) + count);
       return [];

@@ -24,7 +24,8 @@ import { FeedSearch, searchableOf } from './feed-search.ts';
 import { feedTotals } from './feed-totals.ts';
 
 /** With `othersThan`, a query leaves out the actions of that person. */
-export type FeedQuery = ActivityQuery & { readonly othersThan?: string };
+export type FeedQuery = ActivityQuery &
+  Pick<ActivitySources, 'isJobUnlisted'> & { readonly othersThan?: string };
 
 /** A row of the feed. Its entry is built only if the row is among the newest. */
 interface Row {
@@ -34,9 +35,13 @@ interface Row {
 }
 
 /** Answers a query with `grouped`. It counts first, then groups, and truncates last. */
-export async function readFeed(sources: ActivitySources, query: FeedQuery): Promise<ActivityPage> {
+export async function readFeed(records: ActivitySources, query: FeedQuery): Promise<ActivityPage> {
+  const { isJobUnlisted } = query;
+  const sources = { ...records, isJobUnlisted };
   const [fromMs, toMs] = [Number(query.from), Number(query.to)];
-  const actions = await sources.actions.between(fromMs, toMs);
+  const actions = (await sources.actions.between(fromMs, toMs)).filter(
+    ({ job, who }) => job === null || isJobUnlisted?.({ id: job, who }) !== true,
+  );
   const search = new FeedSearch(query, sources);
   const request = { fromMs, toMs, query, filters: filtersOf(query), search, actions };
   const content = await readFeedContent(sources, request);

@@ -7,6 +7,7 @@ import {
   type ActivitySources,
   eventsBesideTap,
   filterDepsOf,
+  isLineListed,
   maySeeWatched,
   overlaps,
   type TimeRange,
@@ -55,7 +56,9 @@ export function watchedChanges(
   const isVisible = ({ path: at }: LoggedZnode): boolean => at === null || maySeeWatched(sources, at);
   const isOfClient = (line: LoggedZnode): boolean =>
     search.isOfClient({ texts: [line.path], session: line.owner === undefined ? null : BigInt(line.owner) });
-  const all = stored.flatMap((event) => (event.kind === 'znode' && overlaps(event, request) ? event : []));
+  const all = stored.flatMap((event) =>
+    event.kind === 'znode' && overlaps(event, request) && isLineListed(sources, event) ? event : [],
+  );
   const isFiltered = (path ?? filters.session ?? filters.client) !== undefined;
   const matching = all.filter(
     (line) => !isFiltered || (isLineWithin(line, path) && isVisible(line) && isOfClient(line)),

@@ -76,6 +76,7 @@ export class RecentEvents {
     if (!overlaps(event, this.scope)) return null;
     switch (event.kind) {
       case 'znode':
+        if (event.job !== undefined) return null;
         if (!isLineWithin(event, path) && !mayInclude(event, path)) return null;
         if (RANKS[event.level] >= RANKS[level]) return `znode ${event.level}`;
         return this.#configured.has(event.path) ? 'context' : null;

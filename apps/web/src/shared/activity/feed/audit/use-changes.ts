@@ -1,12 +1,12 @@
 import { useInfiniteQuery, useQuery } from '@tanstack/react-query';
 import { AUDIT_PAGE, type AuditQuery } from '@vivarium/contract';
 import { useEffect } from 'react';
-import { auditQuery, auditRecordQuery } from '../../../shared/api/audit.ts';
-import { useJob } from '../../../shared/jobs/use-job.ts';
-import { sourceHas } from '../../../shared/source.ts';
-import { useFollowedQuery } from '../../../shared/stores/followed-query.ts';
-import { useStream } from '../../../shared/stores/stream-store.ts';
-import type { ActivitySearch } from '../../../shared/url/activity-search.ts';
+import { auditQuery, auditRecordQuery } from '../../../api/audit.ts';
+import { useJob } from '../../../jobs/use-job.ts';
+import { sourceHas } from '../../../source.ts';
+import { useFollowedQuery } from '../../../stores/followed-query.ts';
+import { useStream } from '../../../stores/stream-store.ts';
+import type { ActivitySearch } from '../../../url/activity-search.ts';
 import { type ChangeRow, changeRows, jobRow, recordRow, wantsRecords } from './change-rows.ts';
 
 const FOLLOW_MS = 10_000;

@@ -7,18 +7,12 @@ import {
   type SessionEndEntry,
   type ZnodeEntry,
 } from '@vivarium/contract';
-import {
-  clientName,
-  type EntryLine,
-  type EntryTexts,
-  entryLine,
-  sessionIdOf,
-} from '../../shared/activity/entry-line.ts';
-import { useEntryTexts } from '../../shared/activity/use-entry-texts.ts';
-import { authorName } from '../../shared/i18n/author-name.ts';
-import { formatCount, formatShortStamp } from '../../shared/i18n/format.ts';
-import { spanText } from '../../shared/i18n/span-text.ts';
-import { displayPath, shortPath } from '../../shared/path.ts';
+import { authorName } from '../../i18n/author-name.ts';
+import { formatCount, formatShortStamp } from '../../i18n/format.ts';
+import { spanText } from '../../i18n/span-text.ts';
+import { displayPath, shortPath } from '../../path.ts';
+import { clientName, type EntryLine, type EntryTexts, entryLine, sessionIdOf } from '../entry-line.ts';
+import { useEntryTexts } from '../use-entry-texts.ts';
 import { type FeedTranslate, useFeedTexts } from './en.ts';
 
 const PATH_CHARS = 70;

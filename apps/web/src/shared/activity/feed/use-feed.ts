@@ -1,13 +1,13 @@
 import { useQuery } from '@tanstack/react-query';
 import type { ActivityEntry, ActivityQuery } from '@vivarium/contract';
-import { keyOfEntry, timeOf } from '../../shared/activity/entry-key.ts';
-import { feedQuery } from '../../shared/api/activity.ts';
-import { sourceHas } from '../../shared/source.ts';
-import { useMotion } from '../../shared/stores/motion.ts';
-import type { ActivitySearch } from '../../shared/url/activity-search.ts';
+import { feedQuery } from '../../api/activity.ts';
+import { sourceHas } from '../../source.ts';
+import { useMotion } from '../../stores/motion.ts';
+import type { ActivitySearch } from '../../url/activity-search.ts';
+import { keyOfEntry, timeOf } from '../entry-key.ts';
 import type { ChangeRow } from './audit/change-rows.ts';
 import { useChanges } from './audit/use-changes.ts';
-import { auditQueryOf, entryKindOf, isAuditOnly } from './feed-address.ts';
+import { auditQueryOf, entryKindOf, isAuditOnly } from './feed-filters.ts';
 import { liveRangeOf, rangeOf, serverNowMs } from './time-range.ts';
 
 /** Polling intervals, ms: the normal one, the one while the user has paused animations, and the longest. */
@@ -19,14 +19,17 @@ const PAUSE_FACTOR = 10;
 /** Keep polling for this long after the range ends, because the server records events with a delay, ms. */
 const LATE_MS = 120_000;
 
-/** Reads the server's entries and the audit log, and merges them into the rows of the feed. */
-export function useFeed(search: ActivitySearch) {
+/**
+ * Reads the server's entries and the audit log, and merges them into the rows of the feed.
+ * @param isBesideWork set for a pane of another page, which polls less often
+ */
+export function useFeed(search: ActivitySearch, isBesideWork = false) {
   const { kind, session, client, application, q } = search;
   const { fromMs, toMs } = rangeOf(search);
   // The audit log knows people, not clients or applications.
   const hasAudit = (session ?? client ?? application) === undefined;
   const listsAudit = hasAudit && (kind === undefined || kind === 'writes' || isAuditOnly(search));
-  const entries = useEntries(search, listsAudit && sourceHas('writes'));
+  const entries = useEntries(search, listsAudit && sourceHas('writes'), isBesideWork);
   const audit = useChanges(auditQueryOf(search), fromMs);
   const actions = hasAudit ? audit.rows?.filter((row) => hasText(row, q)) : [];
   const page = entries.data?.page;
@@ -57,7 +60,7 @@ export function useFeed(search: ActivitySearch) {
 
 export type Feed = ReturnType<typeof useFeed>;
 
-function useEntries(search: ActivitySearch, listsAudit: boolean) {
+function useEntries(search: ActivitySearch, listsAudit: boolean, isSlow: boolean) {
   const { isPaused } = useMotion();
   const { path, session, client, who, application, q: text, from, to } = search;
   const others = listsAudit ? 'true' : undefined;
@@ -70,7 +73,7 @@ function useEntries(search: ActivitySearch, listsAudit: boolean) {
     refetchInterval: ({ state }) => {
       if (!sourceHas('changes') || rangeOf(search).toMs + LATE_MS < serverNowMs()) return false;
       const pauseMs = Math.min(SLOWEST_MS, PAUSE_FACTOR * (state.data?.tookMs ?? 0));
-      return Math.max(pauseMs, isPaused ? PAUSED_MS : FOLLOW_MS);
+      return Math.max(pauseMs, isPaused || isSlow ? PAUSED_MS : FOLLOW_MS);
     },
   });
 }

@@ -1,4 +1,4 @@
-import type { Message } from '../../../shared/i18n/message.ts';
+import type { Message } from '../../../i18n/message.ts';
 import type { en } from './en.ts';
 
 export const zh: Record<keyof typeof en, Message> = {

@@ -2,17 +2,17 @@ import { Link, type LinkProps } from '@tanstack/react-router';
 import type { ActivityEntry } from '@vivarium/contract';
 import { EyeOff, Repeat, Trash2, Unplug } from 'lucide-react';
 import { type KeyboardEvent, useRef } from 'react';
-import entryCss from '../../shared/activity/entry.module.css';
-import { EntryIcon } from '../../shared/activity/entry-icon.tsx';
-import { BreakAtSlashes, EntryText } from '../../shared/activity/entry-text.tsx';
-import { currentEnsemble } from '../../shared/http/address.ts';
-import { authorName, isLocalUser } from '../../shared/i18n/author-name.ts';
-import { formatIsoDate, formatMonthDay, formatTime, formatTimestamp } from '../../shared/i18n/format.ts';
-import { useJobTexts } from '../../shared/jobs/en.ts';
-import { jobTitle } from '../../shared/jobs/job-labels.ts';
-import { allowsLetterShortcuts } from '../../shared/ui/letter-keys.ts';
-import { useTableTexts } from '../../shared/ui/table/en.ts';
-import { Table, type TableProps } from '../../shared/ui/table/table.tsx';
+import { currentEnsemble } from '../../http/address.ts';
+import { authorName, isLocalUser } from '../../i18n/author-name.ts';
+import { formatIsoDate, formatMonthDay, formatTime, formatTimestamp } from '../../i18n/format.ts';
+import { useJobTexts } from '../../jobs/en.ts';
+import { jobTitle } from '../../jobs/job-labels.ts';
+import { allowsLetterShortcuts } from '../../ui/letter-keys.ts';
+import { useTableTexts } from '../../ui/table/en.ts';
+import { Table, type TableProps } from '../../ui/table/table.tsx';
+import entryCss from '../entry.module.css';
+import { EntryIcon } from '../entry-icon.tsx';
+import { BreakAtSlashes, EntryText } from '../entry-text.tsx';
 import css from './activity.module.css';
 import { ActionIcon, InlineChange, isDone, RowOutcome, RowUndo } from './audit/action-cells.tsx';
 import { Sentence } from './audit/change-parts.tsx';
@@ -29,12 +29,14 @@ interface FeedTableProps extends Omit<TableProps<ChangeRow>, 'label' | 'columns'
   readonly showsOperations: boolean;
   readonly linkTo: (row: ChangeRow) => LinkProps;
   /** Opens the tree as it was just before a row. */
-  readonly onTree: (row: ChangeRow) => void;
-  readonly onUndo: (id: string) => void;
+  readonly onTree?: (row: ChangeRow) => void;
+  /** Without it, as in a pane of another page, the rows show neither Undo nor the changed values. */
+  readonly onUndo?: (id: string) => void;
+  readonly label?: string;
 }
 
 /** The rows of the feed. They cannot be sorted, because only the newest are loaded. */
-export function FeedTable({ showsOperations, linkTo, onTree, onUndo, ...props }: FeedTableProps) {
+export function FeedTable({ showsOperations, linkTo, onTree, onUndo, label, ...props }: FeedTableProps) {
   const texts = useFeedLineTexts();
   const { feed, t } = texts;
   const tChanges = useChangesTexts();
@@ -45,14 +47,19 @@ export function FeedTable({ showsOperations, linkTo, onTree, onUndo, ...props }:
   const edits = actions.filter(
     ({ record }) => record?.op === 'setData' && record.outcome === 'ok' && !record.job,
   );
-  const withValues = new Set(edits.slice(0, INLINE_CHANGES_MAX));
+  const withValues = new Set(onUndo === undefined ? [] : edits.slice(0, INLINE_CHANGES_MAX));
   // Open details take a part of the width, and have the rest of the row.
   const isNarrow = props.current != null;
   const keyBefore = useRef('');
   const onKey = (event: KeyboardEvent, row: ChangeRow): void => {
     const key = event.ctrlKey || event.metaKey ? '' : event.key.toLowerCase();
     // Ignore T right after G: that sequence is the global shortcut that opens the Tree page.
-    if (key === 't' && keyBefore.current !== 'g' && allowsLetterShortcuts(event.target)) {
+    if (
+      onTree !== undefined &&
+      key === 't' &&
+      keyBefore.current !== 'g' &&
+      allowsLetterShortcuts(event.target)
+    ) {
       event.preventDefault();
       onTree(row);
     }
@@ -73,7 +80,7 @@ export function FeedTable({ showsOperations, linkTo, onTree, onUndo, ...props }:
           {record && withValues.has(row) ? <InlineChange record={record} /> : null}
         </span>
         <span className={`soft ${css.origin}`}>
-          {isNarrow ? null : <RowUndo row={row} onUndo={onUndo} />}
+          {isNarrow || onUndo === undefined ? null : <RowUndo row={row} onUndo={onUndo} />}
           {origin(row)}
         </span>
       </div>
@@ -96,7 +103,7 @@ export function FeedTable({ showsOperations, linkTo, onTree, onUndo, ...props }:
   return (
     <Table<ChangeRow>
       {...props}
-      label={feed('list')}
+      label={label ?? feed('list')}
       testId="activity-list"
       className={css.feed}
       isHeadUnseen

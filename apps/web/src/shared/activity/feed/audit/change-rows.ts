@@ -5,7 +5,7 @@ import {
   isReadOnlyJob,
   type JobView,
 } from '@vivarium/contract';
-import { isPreview } from '../../../shared/jobs/plan-counts.ts';
+import { isPreview } from '../../../jobs/plan-counts.ts';
 
 /** One action, or one event. A job lacks its record if that is another person's, and a record outlives its job. */
 export interface ChangeRow {

@@ -1,28 +1,38 @@
 import { type AuditRecord, isReadOnlyJob } from '@vivarium/contract';
-import { actionSentence } from '../../../shared/actions/action-sentence.ts';
-import { useActionTexts } from '../../../shared/actions/en.ts';
-import { escapeInvisible } from '../../../shared/path.ts';
-import { useWriteDisabledReason } from '../../../shared/stores/disabled-reason.ts';
-import { useMemberName } from '../../../shared/stores/member-names.ts';
-import { ZnodeName } from '../../../shared/ui/name.tsx';
-import { Status } from '../../../shared/ui/status.tsx';
+import { actionSentence } from '../../../actions/action-sentence.ts';
+import { useActionTexts } from '../../../actions/en.ts';
+import { escapeInvisible } from '../../../path.ts';
+import { useWriteDisabledReason } from '../../../stores/disabled-reason.ts';
+import { useMemberName } from '../../../stores/member-names.ts';
+import { ZnodeName } from '../../../ui/name.tsx';
+import { Status } from '../../../ui/status.tsx';
 import { useChangesTexts } from './en.ts';
 
-/** Says what an audit record describes. An action that may not have happened is named as an attempt. */
-export function Sentence({ record }: { readonly record: AuditRecord }) {
+/**
+ * Returns a function that says what an audit record describes, with `\0` in place of `about`. An action that may not have
+ * happened is named as an attempt.
+ */
+export function useRecordSentence(): (record: AuditRecord) => { text: string; about: string } {
   const t = useChangesTexts();
   const actionTexts = useActionTexts();
   const nameOf = useMemberName();
-  const { kind, op, path, members, undoes, outcome } = record;
-  const about = path ?? members.map(nameOf).join(', ');
-  const isUndo = kind === 'write' && undoes !== null;
-  const action = isUndo ? { op: 'undo', about: op } : { op, about };
-  const text =
-    outcome !== 'ok' && kind !== 'job'
-      ? t('attempt', { op })
-      : isReadOnlyJob(op)
-        ? `${op} \0`
-        : actionSentence({ what: 'controlled', ...action }, actionTexts, kind === 'job');
+  return ({ kind, op, path, members, undoes, outcome }) => {
+    const about = path ?? members.map(nameOf).join(', ');
+    const isUndo = kind === 'write' && undoes !== null;
+    const action = isUndo ? { op: 'undo', about: op } : { op, about };
+    const text =
+      outcome !== 'ok' && kind !== 'job'
+        ? t('attempt', { op })
+        : isReadOnlyJob(op)
+          ? `${op} \0`
+          : actionSentence({ what: 'controlled', ...action }, actionTexts, kind === 'job');
+    return { text, about };
+  };
+}
+
+export function Sentence({ record }: { readonly record: AuditRecord }) {
+  const { text, about } = useRecordSentence()(record);
+  const { op } = record;
   const isText = op === 'mute' || op === 'unmute' || op.startsWith('role ');
   const [before, after] = text.split('\0');
   return (

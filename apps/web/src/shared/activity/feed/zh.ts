@@ -1,5 +1,5 @@
-import type { Message } from '../../shared/i18n/message.ts';
-import { formatInteger } from '../../shared/i18n/plural.ts';
+import type { Message } from '../../i18n/message.ts';
+import { formatInteger } from '../../i18n/plural.ts';
 import type { en } from './en.ts';
 
 export const zh: Record<keyof typeof en, Message> = {
@@ -20,6 +20,12 @@ export const zh: Record<keyof typeof en, Message> = {
   copyLink: '复制链接',
   copied: '链接已复制',
   export: '导出',
+  'folder.empty': '最近 1 小时这里没有观测到变更。',
+  'folder.unwatched': '这里没有观测到变更。Vivarium 未 watch 整棵树。',
+  'export.text': '复制为文本',
+  'export.copied': ({ n }) => `已复制 ${formatInteger(n)} 行`,
+  'export.zone': ({ zone }) => `时区：${zone}。`,
+  'export.more': '不包含更早的记录。',
   'export.events': '导出列出的事件',
   kind: '条目类型',
   'kind.all': '全部',

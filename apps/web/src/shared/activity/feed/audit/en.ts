@@ -1,6 +1,6 @@
-import type { Catalogue } from '../../../shared/i18n/message.ts';
-import { plural } from '../../../shared/i18n/plural.ts';
-import { createTexts } from '../../../shared/i18n/texts.ts';
+import type { Catalogue } from '../../../i18n/message.ts';
+import { plural } from '../../../i18n/plural.ts';
+import { createTexts } from '../../../i18n/texts.ts';
 
 export const en = {
   noMatch: 'No audit records in this time range match the filters.',

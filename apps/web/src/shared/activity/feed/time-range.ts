@@ -1,8 +1,8 @@
 import { DAY_MS } from '@vivarium/timeline';
-import { sourceHas } from '../../shared/source.ts';
-import { streamStore } from '../../shared/stores/stream-store.ts';
-import type { ActivitySearch, LiveRange } from '../../shared/url/activity-search.ts';
-import { OPEN_END_MS } from './feed-address.ts';
+import { sourceHas } from '../../source.ts';
+import { streamStore } from '../../stores/stream-store.ts';
+import type { ActivitySearch, LiveRange } from '../../url/activity-search.ts';
+import { OPEN_END_MS } from './feed-filters.ts';
 
 const HOUR_MS = 3_600_000;
 const SPANS_MS: Record<LiveRange, number> = {

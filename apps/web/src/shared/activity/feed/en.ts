@@ -1,6 +1,6 @@
-import type { Catalogue } from '../../shared/i18n/message.ts';
-import { formatInteger, plural } from '../../shared/i18n/plural.ts';
-import { createTexts, type TranslateArea } from '../../shared/i18n/texts.ts';
+import type { Catalogue } from '../../i18n/message.ts';
+import { formatInteger, plural } from '../../i18n/plural.ts';
+import { createTexts, type TranslateArea } from '../../i18n/texts.ts';
 
 const znodes = (n: unknown): string => `${n} ${n === '1' ? 'znode' : 'znodes'}`;
 const changes = (n: unknown): string => `${n} ${n === '1' ? 'change' : 'changes'}`;
@@ -27,6 +27,12 @@ export const en = {
   copyLink: 'Copy link',
   copied: 'Link copied',
   export: 'Export',
+  'folder.empty': 'No changes observed here in the last hour.',
+  'folder.unwatched': 'No changes observed here. Vivarium is not watching the whole tree.',
+  'export.text': 'Copy as text',
+  'export.copied': ({ n }) => `Copied ${plural(n, 'row', 'rows')}`,
+  'export.zone': ({ zone }) => `Times are in ${zone}.`,
+  'export.more': 'Older rows are not included.',
   'export.events': 'Export the listed events',
   kind: 'Entry type',
   'kind.all': 'All',
