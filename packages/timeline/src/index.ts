@@ -4,7 +4,7 @@ export { isDropped, isPodName, isUnobserved } from './facts/member-facts.ts';
 export { foldEvent } from './fold-event.ts';
 export { isClientTotalLow } from './history/fold-client-recovery.ts';
 export { SPANS_KEPT } from './history/fold-unobserved.ts';
-export { CHANGES_KEPT, changesOf, formerAddressesOf } from './history/state-changes.ts';
+export { changesOf, formerAddressesOf } from './history/state-changes.ts';
 export { isOneOfUnknown, judgeStop, type StopSafety, votersInSync } from './judgement/stop-safety.ts';
 export { verdictOf } from './judgement/verdict.ts';
 export { answersOf, hasWitness } from './judgement/witnesses.ts';
@@ -82,7 +82,7 @@ export type { StateChange } from './model/state-change.ts';
 export { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from './model/time-units.ts';
 export { hasQuorum, isPartlySeen, marginOf, type Verdict } from './model/verdict.ts';
 export { type CastFacts, compareVotes } from './model/vote-order.ts';
-export { ELECTION_MS, LATE_MS, PAUSE_MS, PROMPT_MS, WITNESS_MS } from './model/waiting-times.ts';
+export { ELECTION_MS, LATE_MS, PROMPT_MS, WITNESS_MS } from './model/waiting-times.ts';
 export { zhStates } from './readers/chinese-states.ts';
 export {
   type Consequence,
@@ -125,7 +125,6 @@ export {
 } from './reason/reason.ts';
 export {
   currentSessionEnds,
-  type EndedSession,
   type ExpiryCount,
   expiriesAround,
   type SessionEnd,

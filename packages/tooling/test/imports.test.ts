@@ -49,7 +49,7 @@ const LAYERS: Record<string, readonly (readonly string[])[]> = {
   'packages/timeline/src': [
     ['reason'],
     ['model'],
-    ['facts'],
+    ['facts', 'sessions'],
     ['judgement'],
     ['history'],
     ['readers'],
@@ -127,7 +127,7 @@ const LAYERS: Record<string, readonly (readonly string[])[]> = {
     ],
     ['shared/ensembles', 'shared/member', 'shared/undo'],
     ['shared/activity', 'shared/control', 'shared/jobs', 'shared/past'],
-    ['shared/health'],
+    ['shared/activity/feed', 'shared/health'],
     ['shared/impact'],
     [
       'pages/access',

@@ -160,7 +160,7 @@ const DASHBOARD_STAGES = [
   { name: "simulator, the dashboard's observer", gate: observer(50), long: { ...observer(250), units: 8 } },
   {
     name: 'simulator, Failover, Activity and Health',
-    gate: { ...incidents(250), units: 2 },
+    gate: incidents(500),
     long: { ...incidents(250), units: 8 },
   },
   {

@@ -12,7 +12,7 @@ import { type Moment, Scene, staged } from '../scene.ts';
 const SENDER = { ensemble: 'prod', title: 'Payments', pageUrl: 'http://127.0.0.1:8080' };
 
 /** Steps every 10 seconds for two minutes. */
-function play(notifier: Notifier, scene: Scene, fromMs: number, moment: Moment): AlertChange[] {
+function evaluate(notifier: Notifier, scene: Scene, fromMs: number, moment: Moment): AlertChange[] {
   return Array.from({ length: 13 }, (_, step) => scene.at(fromMs + step * 10_000, moment)).flatMap(
     ({ results, view }) => notifier.step(results, view),
   );
@@ -24,19 +24,21 @@ describe('a restored alert', () => {
   const blocked = { code: 'blocked', about: 'cons', reason: plain('Blocked.') };
   const fired = (moment: Moment): Notifier => {
     const notifier = new Notifier();
-    expect(play(notifier, Scene.of('a'), 0, moment)).toHaveLength(1);
+    expect(evaluate(notifier, Scene.of('a'), 0, moment)).toHaveLength(1);
     return restarted(notifier);
   };
 
   it('ends although its rule has a gap that it had before the restart', () => {
     const gaps = { a: [blocked] };
     const notifier = fired({ findings: [staged('a', 1)], gaps });
-    expect(play(notifier, Scene.of('a'), 200_000, { gaps })).toMatchObject([{ alert: { endedMs: 200_000 } }]);
+    expect(evaluate(notifier, Scene.of('a'), 200_000, { gaps })).toMatchObject([
+      { alert: { endedMs: 200_000 } },
+    ]);
   });
 
   it('keeps firing while a new gap hides its subject', () => {
     const notifier = fired({ findings: [staged('a', 1)] });
-    expect(play(notifier, Scene.of('a'), 200_000, { gaps: { a: [blocked] } })).toEqual([]);
+    expect(evaluate(notifier, Scene.of('a'), 200_000, { gaps: { a: [blocked] } })).toEqual([]);
     expect(notifier.firing).toHaveLength(1);
   });
 
@@ -44,9 +46,11 @@ describe('a restored alert', () => {
     const findings = [staged('a', 1, { pendingMs: 30_000 })];
     const notifier = fired({ findings });
     const scene = Scene.of('a');
-    expect(play(notifier, scene, 2 * REPEAT_MS, { findings, muted: ['a zk-1'] })).toEqual([]);
+    expect(evaluate(notifier, scene, 2 * REPEAT_MS, { findings, muted: ['a zk-1'] })).toEqual([]);
     expect(notifier.firing).toMatchObject([{ alert: { rule: 'a', endedMs: null } }]);
-    expect(play(notifier, scene, 2 * REPEAT_MS + 130_000, { findings })).toMatchObject([{ isRepeat: true }]);
+    expect(evaluate(notifier, scene, 2 * REPEAT_MS + 130_000, { findings })).toMatchObject([
+      { isRepeat: true },
+    ]);
   });
 });
 
@@ -83,12 +87,12 @@ it('renews and then resolves every label set that Alertmanager has received, als
   const received = new Set<string>();
   let notifier = new Notifier();
   for (const [index, moment] of moments.entries()) {
-    for (const { alert } of play(notifier, Scene.of('a'), index * 130_000, moment))
+    for (const { alert } of evaluate(notifier, Scene.of('a'), index * 130_000, moment))
       for (const labels of labelsOf(alert)) received.add(labels);
     notifier = restarted(notifier);
     expect(labelsOf(notifier.firing[0]!.alert)).toEqual([...received].sort());
   }
   expect([...received]).toEqual(['warning', 'warning 1', 'critical', 'critical 1', 'critical 2']);
-  const [end] = play(notifier, Scene.of('a'), 600_000, {});
+  const [end] = evaluate(notifier, Scene.of('a'), 600_000, {});
   expect([end!.alert.endedMs, labelsOf(end!.alert)]).toEqual([600_000, [...received].sort()]);
 });

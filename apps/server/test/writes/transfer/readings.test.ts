@@ -15,7 +15,7 @@ const PROFILES_YAML = `spring:
     active: live
 pay:
   url: https://pay.example
-  retries: 1
+  attempts: 1
 ---
 spring:
   config:
@@ -30,7 +30,7 @@ spring:
     activate:
       on-profile: live
 pay:
-  retries: 5
+  attempts: 5
 `;
 const PROFILES_PROPERTIES =
   'pool=5\nmode=live\n#---\nspring.config.activate.on-profile=sandbox\nmode=sandbox\n';
@@ -47,14 +47,14 @@ describe('a file with Spring profiles', () => {
         '/spring/profiles/active = live',
         '/pay',
         '/pay/url = https://pay.example',
-        '/pay/retries = 5',
+        '/pay/attempts = 5',
       ],
     });
   });
 
   it('is imported for the chosen profile, without a key that names another', async () => {
     expect(await valuesOf(PROFILES_YAML, { profile: 'sandbox' })).toEqual([
-      '/pay/retries = 1',
+      '/pay/attempts = 1',
       '/pay/skip-checks = true',
       '/pay/url = https://sandbox.example',
     ]);

@@ -199,6 +199,22 @@ function alertLine({ alert }: AlertEntry, { at, alerts }: EntryTexts): EntryLine
   return plainLine(alertSentence(alert, alerts), detail);
 }
 
+function electedLine(facts: Extract<NoticeFacts, { what: 'elected' }>, { at, t }: EntryTexts): EntryLine {
+  const { name, from, epoch } = facts;
+  const took = electedOutageText(facts, t);
+  const isReplaced = from !== null && from !== name;
+  const details = [
+    ...(epoch === null ? [] : [at('event.epoch', { epoch })]),
+    ...(facts.isUnobserved ? [t('unobserved.election')] : []),
+    ...(facts.startBoundsMs ? [t('failover.between', boundTimes(facts.startBoundsMs))] : []),
+    ...(took === null ? [] : [at('event.gap', { took })]),
+  ];
+  const detail = details.join(' · ');
+  if (name === '') return plainLine(at('event.elected.unseen'), detail);
+  const text = isReplaced ? at('event.replaced', { from }) : at('event.elected');
+  return { text, name, variant: 'leader', detail };
+}
+
 export function eventLine({ facts, job, writes }: EventEntry, texts: EntryTexts): EntryLine {
   const { at, t, actions, explain } = texts;
   const memberLine = (text: string, name: string, detail: string): EntryLine => ({
@@ -211,21 +227,8 @@ export function eventLine({ facts, job, writes }: EventEntry, texts: EntryTexts)
     return at('event.away', { took: 'wasOutAtStart' in facts ? t('failover.gap.atLeast', { took }) : took });
   };
   switch (facts.what) {
-    case 'elected': {
-      const { name, from, epoch } = facts;
-      const took = electedOutageText(facts, t);
-      const isReplaced = from !== null && from !== name;
-      const details = [
-        ...(epoch === null ? [] : [at('event.epoch', { epoch })]),
-        ...(facts.isUnobserved ? [t('unobserved.election')] : []),
-        ...(facts.startBoundsMs ? [t('failover.between', boundTimes(facts.startBoundsMs))] : []),
-        ...(took === null ? [] : [at('event.gap', { took })]),
-      ];
-      const detail = details.join(' · ');
-      if (name === '') return plainLine(at('event.elected.unseen'), detail);
-      const text = isReplaced ? at('event.replaced', { from }) : at('event.elected');
-      return { text, name, variant: 'leader', detail };
-    }
+    case 'elected':
+      return electedLine(facts, texts);
     case 'memberDown': {
       const { name, awayMs } = facts;
       const back = awayMs === undefined ? [] : [at('event.backAfter', { took: formatElapsed(awayMs, t) })];
