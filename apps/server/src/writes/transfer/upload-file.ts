@@ -96,7 +96,9 @@ async function convert(
     if (isEmpty && first?.code === 'PATH_BYTES') throw tooLarge(first.code);
     if (isEmpty && !isUnderstood)
       throw apiError('BAD_UPLOAD', { about: first === undefined ? 'EMPTY' : `${first.code} ${first.line}` });
-    return { ...(await writeAll(intake, scratch, to)), ...reading };
+    const head = await writeAll(intake, scratch, to);
+    // The stored count leaves out implied znodes, because `checkedHead` compares it with the others.
+    return { ...head, ...reading, ...(intake.isRelative && { nodes: countWithParents(intake) }) };
   } finally {
     await scratch.close();
     await rm(scratchPath, { force: true });
@@ -168,7 +170,7 @@ async function writeAll(intake: ImportSink, scratch: FileHandle, to: string): Pr
     source,
     root,
     ...(intake.origin && { origin: intake.origin }),
-    nodes: intake.isRelative ? countWithParents(intake) : slices.size,
+    nodes: slices.size,
     whole,
     isPartial: intake.isPartial,
     ...(guessedRoot !== undefined && { guessedRoot }),

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import type { Fault } from '@vivarium/contract';
 import { onTestFinished } from 'vitest';
 import type { UploadChoice } from '../../../src/writes/transfer/parsed-node.ts';
+import { checkedHead } from '../../../src/writes/transfer/stored-upload.ts';
 import { type Conversion, convertUpload } from '../../../src/writes/transfer/upload-file.ts';
 
 export const dir = join(tmpdir(), `vivarium-formats-${randomUUID()}`);
@@ -29,6 +30,8 @@ export async function read(content: string | Buffer, choice: UploadChoice = {}):
   await makeDir();
   await writeFile(from, content);
   const head = await convertUpload(from, to, choice);
+  // An import begins with this check.
+  await checkedHead(to);
   const kept = (await readFile(to, 'utf8')).trimEnd().split('\n').slice(1);
   const values = kept.map((line) => JSON.parse(line));
   return {
