@@ -10,6 +10,7 @@ export const OF_ADMIN: readonly string[] = [ADMIN_USER, ADMIN_FILE, ADMIN_ENV];
 export const OF_OTHERS: readonly string[] = [
   'VIVARIUM_CLI_HISTORY',
   'VIVARIUM_PROXY_PASSWORD',
+  'VIVARIUM_TOKEN',
   'VIVARIUM_HEALTH_ADDRESS',
   'VIVARIUM_VERSION',
 ];

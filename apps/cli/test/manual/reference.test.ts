@@ -23,6 +23,7 @@ const DECLARED_IN: Readonly<Record<string, readonly string[]>> = {
 
 const VARIABLES: readonly (readonly [name: string, fallback: string, meaning: string])[] = [
   ['VIVARIUM_PROXY_PASSWORD', 'none', 'Password for the user in `--proxy socks5://USER@HOST:PORT`.'],
+  ['VIVARIUM_TOKEN', 'none', 'Token for `--url` in `vivarium import` and `vivarium export`.'],
   ['SSH_ASKPASS', 'not set', 'Program that `ssh` uses to ask for a password if `--ssh` has no terminal.'],
   ['VIVARIUM_CLI_HISTORY', '`~/.vivarium_cli_history`', 'History file for `vivarium cli`.'],
   ['NO_COLOR', 'not set', 'Disables colors in `vivarium up` and `vivarium open`.'],

@@ -41,7 +41,7 @@ it.each([
   ['Last known: 3 of 3 voters · leader zk-1', 'unknown', led, [], 'connecting'],
 ])('the top bar says "%s" with the level %s', (text, level, verdict, reasons, state) => {
   const members = [member(1), ...[2, 3].map((id) => member(id, { thread: 'killed' }))];
-  const ensemble = { members, failovers: [], standing: { verdict, reasons, gapSinceMs: null } };
+  const ensemble = { members, client: {}, failovers: [], standing: { verdict, reasons, gapSinceMs: null } };
   streamStore.set({ ...before, link: { state }, ensemble } as unknown as StreamState);
   const shown = renderAt(null).getByRole('paragraph');
   expect([shown.textContent, shown.querySelector('svg')?.dataset.level]).toEqual([text, level]);

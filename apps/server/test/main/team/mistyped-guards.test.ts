@@ -9,7 +9,7 @@ import { send } from '../../send.ts';
 import { create, type ServedFile, serveFile } from './team-server.ts';
 
 const YAML = `ensembles:
-  - { name: plain, connect: MEMBER, mask: [/app/x/*], writes: { mode: review, protect: [/p /q] } }
+  - { name: plain, connect: MEMBER, mask: [/app/x/**], writes: { mode: review, protect: [/p /q] } }
   - { name: lower, connect: MEMBER, tag: prod }
   - { name: rooted, connect: MEMBER/app, mask: [/app/x, /y], writes: { mode: review } }
 access:
