@@ -59,6 +59,20 @@ it('names each state by its own word', () => {
   expect(Object.values(FACTS).map(drawnState)).toEqual(Object.keys(FACTS));
 });
 
+it('draws no member as a follower while its leader is being replaced', () => {
+  const rows: Name[][] = [
+    ['leader', 'follower', 'follower'],
+    ['down', 'looking', 'follower'],
+    ['down', 'leader', 'follower'],
+  ];
+  for (const { members } of [live(...rows), recorded(rows, { toLeader: 2 })])
+    expect([500, 1_500, 2_500].map((tMs) => stateAt(members[2]?.changes ?? [], tMs))).toEqual([
+      'follower',
+      'unknown',
+      'follower',
+    ]);
+});
+
 describe('the lane of writes', () => {
   it('works exactly while one leader and a follower serve, whatever was measured', () => {
     for (const row of SEEN.flatMap((a) => SEEN.flatMap((b) => SEEN.map((c) => [a, b, c])))) {

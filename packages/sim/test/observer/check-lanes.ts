@@ -38,7 +38,8 @@ export function summaryOf(record: FailoverRecord) {
 }
 
 export function liveBands(view: EnsembleView): Stretch[] {
-  return bandsOf(liveLanes(view.members.map((each) => ({ ...each, changes: changesOf(view, each.id) }))), 0);
+  const members = view.members.map((each) => ({ ...each, changes: changesOf(view, each.id) }));
+  return bandsOf(liveLanes(members, view.failovers.map(summaryOf)), 0);
 }
 
 function bandsOf({ members }: DrawnLanes, zeroMs: number): Stretch[] {

@@ -12,6 +12,8 @@ import {
   withoutRepeats,
 } from './drawn-lanes.ts';
 import { countedState, drawnState, type StateFacts } from './drawn-state.ts';
+import { withLeaderEnds } from './leader-end.ts';
+import { withMissedElections } from './missed-elections.ts';
 import { type LaneRecord, measuredWrites } from './recorded-lanes.ts';
 
 type ChangingSeat = Seat &
@@ -32,7 +34,8 @@ export function liveLanes(
       ],
     }));
   const writes = records.reduce(withMeasured, possibleWrites(lanesBy(countedState), seats));
-  return { members: lanesBy(drawnState), writes };
+  const { members } = withLeaderEnds({ members: lanesBy(drawnState), writes }, records);
+  return { members: withMissedElections(members), writes };
 }
 
 /** A former leader keeps its mode until it answers or fails to, and must not be drawn beside its successor meanwhile. */

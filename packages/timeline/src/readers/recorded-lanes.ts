@@ -13,6 +13,7 @@ import {
   withoutRepeats,
 } from './drawn-lanes.ts';
 import { countedState, type DrawnState, drawnState } from './drawn-state.ts';
+import { withMissedElections } from './missed-elections.ts';
 import { estimateOutage } from './outage-estimate.ts';
 
 /** The part of a record that lanes are drawn from, as the API returns it and as files hold it. */
@@ -54,7 +55,7 @@ const STATE_OF_PHASE = {
  * @param seats the members' votes, if they are known; otherwise the record is taken to have a plain majority
  */
 export function recordedLanes(record: LaneRecord, seats?: readonly Seat[]): DrawnLanes {
-  const [members, counted] = [lanesBy(record, drawnState), countedLanes(record)];
+  const [members, counted] = [withMissedElections(lanesBy(record, drawnState)), countedLanes(record)];
   const possible = possibleWrites(counted, seats ?? counted.map((lane) => seatOf(record, lane)));
   const measured = measuredWrites(record);
   if (measured === null) return { members, writes: possible };

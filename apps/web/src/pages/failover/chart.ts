@@ -24,9 +24,7 @@ import { glyphOf, ROLES } from '../../shared/member/appearance.ts';
 import { isMinority } from '../../shared/member/verdict.ts';
 import { diagramNames } from '../../shared/short-names.ts';
 import { type ClientCounts, totalCounts, zeroWhileSilent } from './client-total.ts';
-import { withLeaderEnds } from './leader-end.ts';
 import { type LiveAxis, liveAxis } from './live-axis.ts';
-import { withMissedElections } from './missed-elections.ts';
 import { pastLanes } from './past-lanes.ts';
 import type { TimeAxis } from './time-axis.ts';
 
@@ -101,7 +99,7 @@ export function recordedChart(input: ChartInput, tMs = Number.POSITIVE_INFINITY)
   );
   const { members, writes } = recordedLanes(view, seats.length === present.length ? seats : undefined);
   const counted: ClientCounts[] = [];
-  const lanes = withMissedElections(members).map(({ id, changes: recorded }, position): ChartLane => {
+  const lanes = members.map(({ id, changes: recorded }, position): ChartLane => {
     const later = (view.lanes[position]?.laterChanges ?? []).map((each) => ({
       tMs: each.sinceMs - view.summary.startedAtMs,
       state: drawnState(each),
@@ -224,13 +222,12 @@ function lanesUntil(
       lostAtMs === null ? { state, tMs } : { state: 'unknown', tMs: lostAtMs };
     return withoutRepeats([...changes.filter((each) => each.tMs < present.tMs), present]);
   };
-  const history = withLeaderEnds(liveLanes(members, failovers), failovers);
-  const lanes = withMissedElections(history.members);
+  const history = liveLanes(members, failovers);
   const writeState = writeStateOf(standing);
   return {
     members: members.map((member, index) => ({
       id: member.id,
-      changes: endedBy(withoutPhases(lanes[index]?.changes ?? []), glyphOf(member, standing)),
+      changes: endedBy(withoutPhases(history.members[index]?.changes ?? []), glyphOf(member, standing)),
     })),
     writes: endedBy(
       standing.verdict.kind === 'split' && members.length === 1 ? history.writes.slice(0, 1) : history.writes,

@@ -1,4 +1,4 @@
-import { type DrawnLanes, stateAt } from '@vivarium/timeline';
+import { type DrawnLanes, stateAt } from './drawn-lanes.ts';
 
 type Lanes = DrawnLanes['members'];
 

@@ -1,11 +1,12 @@
-import type { FailoverSummary } from '@vivarium/contract';
-import { type DrawnLanes, seenCause } from '@vivarium/timeline';
+import type { DrawnLanes } from './drawn-lanes.ts';
+import type { LaneRecord } from './recorded-lanes.ts';
+import { seenCause } from './seen-cause.ts';
 
 /** Polls find a dead leader and the followers that it has left within this time of each other, ms. */
 const SAME_FAULT_MS = 1_000;
 
 /** Dates the end of a leader at the first sign of it, because its followers may be polled before it is. */
-export function withLeaderEnds(lanes: DrawnLanes, records: readonly FailoverSummary[]): DrawnLanes {
+export function withLeaderEnds(lanes: DrawnLanes, records: readonly LaneRecord['summary'][]): DrawnLanes {
   const ends = records.filter(({ cause }) => seenCause(cause) === 'ended');
   const leftMs = lanes.members
     .flatMap(({ changes }) =>
