@@ -101,8 +101,8 @@ export async function openSeries(
       return { ...page, members, polledEveryMs: Math.round(sampler.spanMs) };
     },
     async close() {
-      sampler.close();
       listeners.clear();
+      sampler.close();
       await Promise.all([recorder.close(), growth.close()]);
     },
   };

@@ -64,10 +64,12 @@ export class Sampler {
 
   close(): void {
     this.#stop();
+    this.#abandon(() => true);
+    this.#handOver();
   }
 
   #update(): void {
-    const { clock, view, onSamples } = this.#options;
+    const { clock, view } = this.#options;
     const { verdict } = view();
     const members = view().members.filter((member) => !isUnobserved(member));
     for (const member of members) this.#meterOf(member.id).update(member, this.#leaderZxid);
@@ -80,16 +82,22 @@ export class Sampler {
       this.#begin(members, clock.wallMs(), Number.NEGATIVE_INFINITY);
     } else if (slot !== this.#slot) {
       const middleMs = (slot - 0.5) * SAMPLE_MS;
-      // After a change of the clock, later polls say nothing about the waiting intervals.
-      if (slot < this.#slot) this.#abandon(() => true);
+      // After a sleep or a change of the clock, later polls say nothing about the waiting intervals.
+      if (slot !== this.#slot + 1) this.#abandon(() => true);
       this.#begin(members, middleMs, nowMs - (clock.wallMs() - middleMs));
     }
     const isFirst = this.#slot === null;
     this.#slot = slot;
     for (const member of members) this.#complete(member, isFirst);
+    this.#handOver();
+  }
+
+  /** Passes on the oldest intervals, as far as they no longer wait. */
+  #handOver(): void {
+    const { clock, onSamples } = this.#options;
     for (let [next] = this.#open; next !== undefined; [next] = this.#open) {
       const isWaiting = next.samples.some(({ needsStatus, needsFigures }) => needsStatus || needsFigures);
-      if (isWaiting && nowMs - next.monotonicMs < WAIT_MAX_MS) break;
+      if (isWaiting && clock.nowMs() - next.monotonicMs < WAIT_MAX_MS) break;
       const { atMs, samples } = next;
       this.#open.shift();
       onSamples(samples.map(({ member, values }) => ({ member, atMs, values })));
@@ -126,6 +134,7 @@ export class Sampler {
 
   /** Adds the values of a member's last polls to the waiting intervals that they cover. */
   #complete(member: MemberView, isFirst: boolean): void {
+    if (!servesClients(member)) this.#abandon((id) => id === member.id);
     if (!servesClients(member) || member.failure !== null) return;
     const { id, asOfMs, figures } = member;
     const meter = this.#meterOf(id);

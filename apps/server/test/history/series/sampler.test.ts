@@ -194,6 +194,34 @@ describe('Sampler', () => {
     ]);
   });
 
+  it.each<[string, (rig: Rig) => void]>([
+    ['a sleep', (rig) => rig.clock.sleep(3_600_000)],
+    [
+      'a restart of the member',
+      (rig) =>
+        rig.emit(1, { type: 'statusUnavailable', kind: 'refused', reason: { code: 'quoted', text: '' } }),
+    ],
+  ])('does not give the time before %s the values that were read after it', (_, interrupt) => {
+    const rig = new Rig();
+    rig.polls(1, () => status(1, { mode: 'leader' }));
+    rig.clock.pass(11_000);
+    const interruptedMs = rig.clock.wallMs();
+    interrupt(rig);
+    rig.clock.pass(2_000);
+    rig.answers(1, status(1, { mode: 'leader', connections: 77 }));
+    rig.clock.pass(2_000);
+    const before = rig.all.filter(({ atMs }) => atMs < interruptedMs);
+    expect(before.map(({ values }) => values.connections)).toEqual([2, undefined]);
+  });
+
+  it('hands over the intervals that still wait for a poll when it closes', () => {
+    const rig = new Rig();
+    rig.polls(1, () => status(1, { mode: 'leader' }));
+    rig.clock.pass(20_000);
+    rig.close();
+    expect(rig.all.map(({ values }) => values.leads)).toEqual([1, 1, 1]);
+  });
+
   it('does not mistake the time between two polls for lag', () => {
     const rig = new Rig();
     for (let second = 0; second < 20; second += 1) {

@@ -3,7 +3,7 @@ import type { SampleClock } from '../../../src/history/series/sampler.ts';
 /** A clock that only the test advances. Its wall clock starts at a multiple of ten seconds. */
 export class SteppedClock implements SampleClock {
   #nowMs = 0;
-  readonly #wallAtStartMs: number;
+  #wallAtStartMs: number;
   #timers: { readonly intervalMs: number; nextMs: number; readonly call: () => void }[] = [];
 
   constructor(wallAtStartMs = 1_700_000_000_000) {
@@ -25,6 +25,11 @@ export class SteppedClock implements SampleClock {
     return () => {
       this.#timers = this.#timers.filter((each) => each !== timer);
     };
+  }
+
+  /** Advances only the wall clock. */
+  sleep(ms: number): void {
+    this.#wallAtStartMs += ms;
   }
 
   pass(ms: number): void {
