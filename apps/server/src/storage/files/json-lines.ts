@@ -1,7 +1,7 @@
-import { appendFile, open } from 'node:fs/promises';
+import { appendFile, open, stat, truncate } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { isNewer, type JsonObject, parseObject } from '@vivarium/base';
-import { makeFolder, syncDirectory } from '@vivarium/platform';
+import { makeFolder, nullIf, nullIfSystemError, syncDirectory } from '@vivarium/platform';
 import type { Static, TSchema } from 'typebox';
 import { matchesSchema } from '../../base/matches-schema.ts';
 import { DataFile, type ReadProblem } from './data-file.ts';
@@ -23,6 +23,8 @@ export interface LinesFormat<Schema extends TSchema> {
   readonly migrate?: (line: JsonObject) => unknown;
   /** A write that would make the file larger is skipped. Default: no limit. */
   readonly maxBytes?: number;
+  /** Whether the owner repeats a failed `append`, which must then leave none of its lines behind. */
+  readonly isRetried?: boolean;
 }
 
 type Line<Entry> =
@@ -79,7 +81,7 @@ export class JsonLines<Schema extends TSchema> extends DataFile {
       if (bytes > (this.#format.maxBytes ?? bytes)) return false;
       await makeFolder(dirname(this.path));
       this.#isLineOpen = true;
-      await appendFile(this.path, text, { mode: 0o600 });
+      await (this.#format.isRetried ? appendWhole : appendFile)(this.path, text, { mode: 0o600 });
       this.#isLineOpen = false;
       this.#bytes = bytes;
       return true;
@@ -202,6 +204,18 @@ export class JsonLines<Schema extends TSchema> extends DataFile {
     return new EncodedLines<unknown>(
       v === undefined ? entries : entries.map((entry) => ({ v, ...(entry as object) })),
     );
+  }
+}
+
+/** Like `appendFile`, but takes back the part that a full disk has accepted. */
+async function appendWhole(path: string, text: string, options: { readonly mode: number }): Promise<void> {
+  const before = await stat(path).catch(nullIf('ENOENT'));
+  try {
+    await appendFile(path, text, options);
+  } catch (error) {
+    // The file may not exist, and the first error says more.
+    await truncate(path, before?.size ?? 0).catch(nullIfSystemError);
+    throw error;
   }
 }
 

@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { grouped } from '@vivarium/base';
 import type {
   AlertView,
   ApplicationEntry,
@@ -34,7 +35,7 @@ const BYTES_MAX = 12 * MIB;
 const WRITE_MS = 500;
 /** Time after which a failed write is repeated, ms. */
 const RETRY_MS = 2_000;
-/** Number of lines that wait for space on the disk. */
+/** Number of lines of each share that wait for space on the disk. */
 const UNWRITTEN_MAX = 5_000;
 
 /** A change of an application. Earlier releases skip such a line, as they do any unknown `kind`. */
@@ -151,6 +152,7 @@ export class EventLog {
       version: 2,
       schema,
       migrate: upgradeEvent,
+      isRetried: true,
     });
     // The file itself reports to the pages that it cannot be read.
     return new EventLog(file, (await file.read().catch(nullIf(StoredFileError))) ?? [], wallMs);
@@ -216,7 +218,7 @@ export class EventLog {
 
   async #append(events: readonly LoggedEvent[]): Promise<void> {
     const lines = [...this.#unwritten, ...events];
-    const kept = lines.filter(({ kind }) => kind !== 'znode' && kind !== 'dropped').slice(-UNWRITTEN_MAX);
+    const kept = newestOfEachShare(lines.filter(({ kind }) => kind !== 'znode' && kind !== 'dropped'));
     this.#unwritten = [...kept, ...markOfDropped(lines, kept)];
     await this.#file.append(lines);
     this.#unwritten = [];
@@ -249,6 +251,11 @@ function latestRevisions(events: readonly LoggedEvent[]): Map<string, Outage> {
 
 function bytesOf(events: readonly LoggedEvent[]): number {
   return events.reduce((sum, event) => sum + Buffer.byteLength(JSON.stringify(event)) + 1, 0);
+}
+
+function newestOfEachShare(events: readonly LoggedEvent[]): LoggedEvent[] {
+  const newest = new Set([...grouped(events, shareOf).values()].flatMap((all) => all.slice(-UNWRITTEN_MAX)));
+  return events.filter((event) => newest.has(event));
 }
 
 /** Returns a `dropped` line for the newest line of the watch that is not kept, if there is one. */
