@@ -29,6 +29,10 @@ access:
   const { id: plan, digest } = await run('delete-plan', { path: '/old' });
   const guard = { reviewed: true, reason: 'secret reason' };
   await run('delete', { plan, digest, typedName: 'old', guard });
+  expect(await create(root, 'shop', '/shared')).toBe('ok');
+  const change = { path: '/shared', acl: [{ scheme: 'world', id: 'anyone', perms: 23 }] };
+  const preview = await run('acl-plan', change);
+  await run('acl', { ...change, plan: preview.id, guard });
 });
 afterAll(() => served.close());
 
@@ -53,4 +57,12 @@ it('shows a viewer the writes of a colleague’s job below its root, without its
 it('does not repeat the writes of a job for somebody who gets its own row', async () => {
   const { entries, counts } = await feedOf('root', '/old');
   expect([entries, counts.writes]).toEqual([[], 2 * (CHILDREN + 2)]);
+});
+
+it('shows a viewer the row of a job whose writes the watch has not seen', async () => {
+  const page = await feedOf('guest', '/shared');
+  const jobs = page.entries.filter((each) => each.kind === 'event' && each.job !== null);
+  expect(jobs).toMatchObject([{ facts: { what: 'written', op: 'acl', path: '/shared' } }]);
+  expect(page.counts.writes).toBe(2);
+  expect(JSON.stringify(page)).not.toContain('secret reason');
 });

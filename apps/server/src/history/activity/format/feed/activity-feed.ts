@@ -6,8 +6,9 @@ import {
   type ActivityQuery,
 } from '@vivarium/contract';
 import type { UnwatchedPeriod } from '../../record/watch-changes.ts';
+import type { PersonAction } from '../../store/person-actions.ts';
 import { sessionRecordsIn } from '../../store/session-end-store.ts';
-import type { ActivitySources } from '../events/activity-sources.ts';
+import { type ActivitySources, eventsBesideTap } from '../events/activity-sources.ts';
 import { type ChangeLine, groupChanges } from '../events/group-changes.ts';
 import { groupEntry } from '../events/group-entry.ts';
 import { joinRepeats } from '../events/join-entries.ts';
@@ -39,9 +40,7 @@ export async function readFeed(records: ActivitySources, query: FeedQuery): Prom
   const { isJobUnlisted } = query;
   const sources = { ...records, isJobUnlisted };
   const [fromMs, toMs] = [Number(query.from), Number(query.to)];
-  const actions = (await sources.actions.between(fromMs, toMs)).filter(
-    ({ job, who }) => job === null || isJobUnlisted?.({ id: job, who }) !== true,
-  );
+  const actions = listedActions(sources, await sources.actions.between(fromMs, toMs));
   const search = new FeedSearch(query, sources);
   const request = { fromMs, toMs, query, filters: filtersOf(query), search, actions };
   const content = await readFeedContent(sources, request);
@@ -69,6 +68,22 @@ export async function readFeed(records: ActivitySources, query: FeedQuery): Prom
     entries,
     more: droppedUntilMs !== null || rows.length > ACTIVITY_PAGE,
   };
+}
+
+/**
+ * Leaves out the jobs whose writes are listed as ordinary changes. A job keeps its row if nothing else shows it, as when
+ * it changed ACLs, or ran without a watch.
+ */
+function listedActions(sources: ActivitySources, actions: readonly PersonAction[]): readonly PersonAction[] {
+  const { isJobUnlisted, replica, index } = sources;
+  if (isJobUnlisted === undefined) return actions;
+  const { stored } = eventsBesideTap(sources);
+  const watched = new Set(stored.flatMap((event) => (event.kind === 'znode' ? (event.job?.id ?? []) : [])));
+  const tappedMs = (replica() === null ? null : index.fromMs) ?? Number.POSITIVE_INFINITY;
+  return actions.filter(
+    ({ job, who, atMs }) =>
+      job === null || !isJobUnlisted({ id: job, who }) || (!watched.has(job) && atMs < tappedMs),
+  );
 }
 
 function rowsOf(
