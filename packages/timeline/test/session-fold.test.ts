@@ -134,3 +134,15 @@ it('withdraws an end when the session is listed again', () => {
   ]);
   expect(fold.causeOf(1n)).toBeNull();
 });
+
+it('forgets short sessions whose end cannot be proven while a member is not answering', () => {
+  const fold = new SessionFold({ idPrefix: 'a', stored: { ends: [], expiries: [] }, isOwn: () => false });
+  const minutes = Array.from({ length: 300 }, (_, minute) => minute);
+  for (const minute of minutes) {
+    const atMs = 60_000 * minute;
+    const connections = [{ session: BigInt(minute), host: '10.0.0.1', timeoutMs: 4_000 }];
+    fold.readConnections({ fromMs: atMs, atMs, connections, term: null });
+    expect(fold.step(atMs).ends).toEqual([]);
+  }
+  expect(minutes.filter((minute) => fold.listed.get(BigInt(minute)))).toEqual(minutes.slice(-61));
+});

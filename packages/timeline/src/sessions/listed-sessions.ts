@@ -1,3 +1,4 @@
+import { HOUR_MS } from '../model/time-units.ts';
 import { TICK_MS } from '../model/waiting-times.ts';
 import type { EndedSession, SessionEnd, SessionEvidence } from './session-end.ts';
 import { DUMP_CLOCK_MS, SLOW_REPLY_MS } from './session-times.ts';
@@ -66,6 +67,9 @@ export class ListedSessions {
     const departures: Departure[] = [];
     for (const [session, sighting] of this.#sightings) {
       if (!isSameTerm) sighting.missingMs = null;
+      // Nothing proves such an end while a member's answer is missing, and short sessions would pile up.
+      if (term === null && sighting.dumped === null && fromMs - sighting.seenMs > HOUR_MS)
+        this.#sightings.delete(session);
       if (term === null || sighting.connectedMs === null || listed.has(session)) continue;
       sighting.missingMs ??= atMs;
       const longestMs = (sighting.timeoutMs ?? Number.POSITIVE_INFINITY) + TICK_MS + SLOW_REPLY_MS;
