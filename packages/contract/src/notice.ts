@@ -59,7 +59,7 @@ export const noticeFacts = Type.Union([
     { what: Type.Literal('suspended'), forMs: Type.Number(), hasSlept: Type.Boolean() },
     noExtraKeys,
   ),
-  /** The clock of Vivarium's machine was set back. Earlier events keep their times. */
+  /** The clock of Vivarium's machine was set back. The outages and elections of this run move with it. */
   Type.Object({ what: Type.Literal('clockSetBack'), byMs: Type.Number() }, noExtraKeys),
   Type.Object(
     {
