@@ -62,7 +62,8 @@ export const sessionEnds: Collector<ExpirySigns> = {
         const { records } = record;
         const isRecent = ({ atMs }: { readonly atMs: number }): boolean => nowMs - atMs < ENDS_RETENTION_MS;
         const ends = records.ends.filter((end) => isRecent(end) && end.how !== 'closed');
-        const counts = records.expiries.filter(isRecent);
+        // A count must not outlast the records of its sessions, or they would be reported again without their names.
+        const counts = records.expiries.filter(({ fromMs }) => isRecent({ atMs: fromMs }));
         // The leader's count of a session that Vivarium has lost can come a timeout later.
         const lost = source.writer.clients.own.sessions.expired.filter(({ atMs }) =>
           isRecent({ atMs: atMs + ENDS_RETENTION_MS / 5 }),

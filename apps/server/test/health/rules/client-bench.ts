@@ -43,6 +43,8 @@ export interface Setting {
   readonly blocked?: boolean;
   /** Seconds between two answers. */
   readonly step?: number;
+  /** Seconds between two answers to `mntr`. Default: `step`. */
+  readonly mntrEvery?: number;
   /** Length of the run. Default: 45. */
   readonly seconds?: number;
   /** The rise of the zxid in a second, which failed writes are part of. */
@@ -172,7 +174,8 @@ export async function watch(
     nowMs = START_MS + 1_000 * second;
     const { clients: before = [] } = at(second - step);
     const moment = at(second);
-    answers = answersAt(second, moment, counters);
+    const hasMntr = second % (setting.mntrEvery ?? step) === 0;
+    answers = { ...answersAt(second, moment, counters), ...(!hasMntr && { mntr: answers.mntr }) };
     for (const { id, session = id, paths = [] } of setting.isTapped && second > 0 ? before : []) {
       held[session] = paths;
       if (!moment.clients?.some((each) => (each.session ?? each.id) === session))

@@ -103,6 +103,15 @@ describe('a session that ends', () => {
     expect(ids).toEqual([]);
   });
 
+  it('stays nothing ten minutes later if the leader counted an abandoned one after the tap had shown it', async () => {
+    const moment = (second: number) => ({
+      clients: second < 12 ? [{ id: 66, timeout: 10, heard: 0, port: null }] : [],
+      metrics: { stale_sessions_expired: Number(second >= 12) },
+    });
+    const setting = { step: 6, seconds: 660, isTapped: true, mntrEvery: 30 };
+    expect((await watch(moment, setting)).ids).toEqual([]);
+  });
+
   it('is advice for two deployments beside a script that never closes its sessions', async () => {
     const moment = (second: number) => {
       const scripts = Array.from({ length: 40 }, (_, at) => ({ id: 61, session: 300 + at, heard: 9 * at }))
