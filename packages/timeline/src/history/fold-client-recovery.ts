@@ -35,7 +35,7 @@ export const OBSERVED_MS = 2 * MINUTE_MS;
 const BEFORE_MS = 30_000;
 /** Clients may start to disconnect this long before the recorded start of an outage, ms. */
 const EARLY_MS = 3_000;
-/** Clients have this long to reconnect after service resumes, before a lower total causes a warning, ms. */
+/** Clients have this long to reconnect after service resumes, before a lower total is highlighted, ms. */
 const RECONNECT_MS = 15_000;
 /** A record is final once the total has been back at `before` for this long, ms. */
 const BACK_MS = 20_000;
