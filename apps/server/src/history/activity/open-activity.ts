@@ -3,9 +3,9 @@
 //
 // Queries read from three stores:
 // - The transaction index (`TxnIndex`) has a row for each write, with its session. It requires the observer tap.
-// - The event log has member events, alerts and application changes. It also has the znode changes that the dashboard's
-//   watch reported, called "seen" or "watched" changes. They have no author, so they are used only for the periods that
-//   the index does not cover.
+// - The event log has the records of outages and session ends, elections, alerts and application changes. It also has
+//   the znode changes that the dashboard's watch reported, called "seen" or "watched" changes. They have no author, so
+//   they are used only for the periods that the index does not cover.
 // - The audit log has the actions that people took in Vivarium.
 //
 // A response is a list of entries. A notable write, such as an ACL change, gets its own entry. A busy ensemble also has
@@ -25,22 +25,11 @@
 // Two more terms appear in this directory. A gap is a period without a watch, and a removal is the deletion of a
 // session's ephemeral znodes.
 
-// The files in this directory, by purpose (start with the first file in each list):
-// - Storing events: event-log, compressed-list.
-// - Recording: ensemble-recorder (outages, elections), state-log, watch-events (alerts),
-//   record-changes (applications), watch-changes and seen-changes
-//   (the watch), ephemeral-owners, feed-index (the tap).
-// - Identifying authors: client-registry, audit-addresses, person-actions, find-action, first-writes.
-// - Answering queries: activity-reader, activity-sources, files-activity (for opened log files).
-// - Building entries: list-parts (their types), listed-events, join-outages, application-entries,
-//   seen-entries, gaps, first-deletes, entry-view (their form in the API).
-// - Scanning the index: activity-list, row-filter, write-tally (into lines), fold-maker (into folds).
-// - The grouped feed of the Activity page: activity-feed, feed-content, feed-changes, feed-search, feed-totals,
-//   group-changes, group-entry, session-end-entries.
-// - Shortening and expanding lists: join-entries, fold-groups, count-folds (estimates when writes are not observed).
-// - The latest events: latest-reader, recent-events, latest-events.
-// - The list of outages: outage-list.
-// - Helpers: chains, change-levels, count-changes.
+// The directories, and the file to start with in each:
+// - `record/` writes what is observed to the stores (ensemble-recorder).
+// - `store/` has the event log, and finds the clients and people behind changes (event-log).
+// - `format/` only reads the stores. `feed/` answers queries (activity-reader), with the entries that `events/` builds
+//   from the event log (listed-events) and `transactions/` from the index (activity-list).
 
 import { join } from 'node:path';
 import type { CloseStack } from '@vivarium/base';
