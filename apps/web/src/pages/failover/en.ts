@@ -43,6 +43,7 @@ export const en = {
   'figures.syncMs': 'Sync',
   'figures.unavailableMs': 'Not serving',
   legend: 'Legend',
+  missing: ({ n }) => `There is no record of this election. Only the latest ${n} are kept.`,
   loading: 'Loading the record…',
   earlier: ({ time }) => `This describes an earlier failover, not the outage at ${time}.`,
   replay: 'Replay',

@@ -59,6 +59,7 @@ export function FailoverPage() {
       error={file === null ? (error ?? failureReason) : null}
       fileName={file?.name}
       isLatest={file === null && (id === latest || !isListed)}
+      isMissing={isWithdrawn}
       isChosen={params.id !== undefined}
       search={file === null ? search : (file.search ?? {})}
       onGo={go}

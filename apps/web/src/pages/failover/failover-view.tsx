@@ -1,4 +1,5 @@
 import type { EnsembleView, OutageList, FailoverView as Recording } from '@vivarium/contract';
+import { FAILOVERS_KEPT } from '@vivarium/timeline';
 import { type ReactNode, useMemo, useState } from 'react';
 import { isSuperseded } from '../../shared/failover/cause-sentence.ts';
 import { keyMarks, listedMarks, stepFrom } from '../../shared/failover/key-marks.ts';
@@ -46,6 +47,8 @@ interface FailoverViewProps {
   readonly isLatest: boolean;
   /** Whether the address names the election, so that the lanes zoom into it. */
   readonly isChosen: boolean;
+  /** Whether the address names an election that has no record. */
+  readonly isMissing: boolean;
   readonly search: FailoverSearch;
   readonly onGo: (next: FailoverSearch) => void;
   readonly onLive: () => void;
@@ -131,7 +134,13 @@ export function FailoverView(props: FailoverViewProps) {
         <DiagramPane {...{ ...input, other, chart, steps, replay, isLatest, isCutting, setCutting, onLive }}>
           <ReplayBar {...{ summary, fileName, isLive, axis, replay, onLive, onZoom }} />
         </DiagramPane>
-        {view === undefined ? (
+        {props.isMissing ? (
+          <Pane title={t('failover.marks')} className={css.explanation}>
+            <p role="status" className="note">
+              {tFailover('missing', { n: FAILOVERS_KEPT })}
+            </p>
+          </Pane>
+        ) : view === undefined ? (
           ensemble.failovers.length === 0 ? null : (
             <Pane title={t('failover.marks')} className={css.explanation}>
               <ErrorNote error={error} />

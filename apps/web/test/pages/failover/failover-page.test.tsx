@@ -101,6 +101,11 @@ describe('the page Failover', () => {
     expect([textOf('shows'), screen.queryByText('Kill')]).toEqual(['Record', null]);
   });
 
+  it.each([0, 3])('says that the election in the address has no record, among %i others', async (count) => {
+    await openPage(afterFailovers(count, 4), 'failover/999');
+    screen.getByText(/^There is no record of this election/);
+  });
+
   it('lists other outages and missed elections from the event log, without links', async () => {
     const condition = { state: 'down', reason: 'refused', sinceMs: 20_000 };
     const members = [{ name: 'zk-3', sinceMs: 20_000, condition, untilMs: 32_000, awayMs: 12_000 }];
