@@ -50,6 +50,7 @@ export const failoverCause = Type.Object(
             state: Type.Enum(['notServing', 'silent', 'down']),
             reason: Type.Optional(stateReason),
             tMs: Type.Number(),
+            wasOut: Type.Optional(Type.Literal(true)),
           },
           noExtraKeys,
         ),

@@ -3,7 +3,13 @@ import { isOneOfUnknown } from '../judgement/stop-safety.ts';
 import { isMute, isSilent, stateName } from '../model/condition.ts';
 import { type EnsembleView, isEmbedded } from '../model/ensemble-view.ts';
 import type { TimedEvent } from '../model/event-times.ts';
-import type { AbsentVoter, FailoverCause, FailoverRecord, LanePhase } from '../model/failover.ts';
+import {
+  type AbsentVoter,
+  type FailoverCause,
+  type FailoverRecord,
+  type LanePhase,
+  wasAlreadyOut,
+} from '../model/failover.ts';
 import { isVoter, Quorum } from '../model/quorum.ts';
 import type { StateChange } from '../model/state-change.ts';
 import { hasQuorum } from '../model/verdict.ts';
@@ -176,7 +182,25 @@ function absencesIn(record: FailoverRecord, view: EnsembleView): Absence[] {
       return isSymptom || isOutdated || toTMs <= 0 ? [] : [absence];
     });
   });
-  return absences.sort((a, b) => a.tMs - b.tMs);
+  return absences.map((each) => withEarlierStop(each, record, view)).sort((a, b) => a.tMs - b.tMs);
+}
+
+/** Marks a voter that was out before a time without sight, because the next poll does not date its stop. */
+function withEarlierStop(
+  absence: Absence,
+  { cause, startedMs }: FailoverRecord,
+  view: EnsembleView,
+): Absence {
+  if (cause.kind === 'beforeStart' || isEmbedded(view) || wasAlreadyOut(absence) || !isMute(absence.state))
+    return absence;
+  const changes = changesOf(view, absence.member).filter(({ sinceMs }) => sinceMs - startedMs <= absence.tMs);
+  const ranAt = changes.findLastIndex(({ state }) => state !== 'unknown' && !isMute(state));
+  const since = changes.slice(ranAt + 1);
+  const stop = since.find(({ state }) => state === 'down');
+  const isBlind = since.some(({ state }) => state === 'unknown');
+  const wasOut =
+    ranAt < 0 || (isBlind && stop !== undefined && wasAlreadyOut({ tMs: stop.sinceMs - startedMs }));
+  return wasOut ? { ...absence, wasOut } : absence;
 }
 
 /** Whether a silence ended too soon for the other members to notice it. A route that drops a connection looks the same. */

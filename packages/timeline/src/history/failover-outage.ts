@@ -70,7 +70,8 @@ function closed(record: FailoverRecord, before: EnsembleView, gap: Gap, event: T
   const lengthMs = gapLengthMs(record, before, gap, event);
   const outage = before.evidence?.outage ?? null;
   if (outage === null || record.cause.kind === 'beforeStart') {
-    const measured = { ...record, gapMs: lengthMs, gapBy, gapSinceMs: noticedMs, gapResolutionMs };
+    const served = record.cause.kind === 'beforeStart' && { servedMs: event.wallMs };
+    const measured = { ...record, ...served, gapMs: lengthMs, gapBy, gapSinceMs: noticedMs, gapResolutionMs };
     return addMark(measured, {
       kind: 'gapClosed',
       gapMs: lengthMs,

@@ -47,11 +47,13 @@ export interface AbsentVoter {
   readonly reason?: StateReason;
   /** Time since the start of the record; negative if the voter was already out. */
   readonly tMs: number;
+  /** Set if it was out before Vivarium started or lost sight of it. `tMs` is then the time of the next poll. */
+  readonly wasOut?: true;
 }
 
 /** Whether a voter was out before an outage, and not its cause. Polls date a failure less exactly than this. */
-export function wasAlreadyOut({ tMs }: Pick<AbsentVoter, 'tMs'>): boolean {
-  return tMs < -PROMPT_MS;
+export function wasAlreadyOut({ tMs, wasOut }: Pick<AbsentVoter, 'tMs' | 'wasOut'>): boolean {
+  return wasOut === true || tMs < -PROMPT_MS;
 }
 
 /** A time in which the observing process did not run. */

@@ -116,7 +116,7 @@ export class EnsembleRecorder {
     const text = JSON.stringify([facts, atMs]);
     if (facts === null || text === logged?.text) return;
     // The event of a stored record may have been dropped for its age.
-    if (isKept && atMs < (this.#log.events[0]?.atMs ?? Number.POSITIVE_INFINITY)) return;
+    if (isKept && this.#log.events.every((each) => each.atMs > atMs)) return;
     const { firstLoggedMs = atMs } = logged ?? {};
     this.#elections.set(id, { firstLoggedMs, text });
     this.#add(facts, atMs, logged === undefined ? { failover: id } : { failover: id, firstLoggedMs });
