@@ -260,6 +260,11 @@ export class EnsembleObserver {
     await this.links?.stop();
   }
 
+  /** Reports a change of the wall clock, or a suspension, now instead of with the next event or tick. */
+  checkClock(): void {
+    this.suspensions?.check();
+  }
+
   /** Polls all members now, then at the fast rate for half a second. Call when something may be wrong. */
   hurry(): void {
     this.poller.hurry();

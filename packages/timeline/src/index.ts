@@ -82,7 +82,14 @@ export type { StateChange } from './model/state-change.ts';
 export { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from './model/time-units.ts';
 export { hasQuorum, isPartlySeen, marginOf, type Verdict } from './model/verdict.ts';
 export { type CastFacts, compareVotes } from './model/vote-order.ts';
-export { ELECTION_MS, LATE_MS, PROMPT_MS, WITNESS_MS } from './model/waiting-times.ts';
+export {
+  BLIP_MS,
+  ELECTION_MS,
+  LATE_MS,
+  PROMPT_MS,
+  STRAGGLERS_MS,
+  WITNESS_MS,
+} from './model/waiting-times.ts';
 export { zhStates } from './readers/chinese-states.ts';
 export {
   type Consequence,
@@ -124,6 +131,7 @@ export {
   type StorageAction,
 } from './reason/reason.ts';
 export {
+  currentExpiries,
   currentSessionEnds,
   type ExpiryCount,
   expiriesAround,

@@ -1,17 +1,33 @@
+import ajvCompiler from '@fastify/ajv-compiler';
 import type { Static, TSchema } from 'typebox';
-import { Compile } from 'typebox/schema';
 
-const checks = new WeakMap<TSchema, { Check(value: unknown): boolean }>();
+type Check = (value: unknown) => unknown;
+type Compile = (route: { readonly schema: unknown }) => Check;
+
+/** Ajv options that disable coercion and removal of values, so that input violating the API schema is rejected. */
+export const STRICT = {
+  coerceTypes: false,
+  removeAdditional: false,
+  useDefaults: false,
+  // The schemas are our own. Checking them and optimising their code would be most of the time of a first request.
+  meta: false,
+  validateSchema: false,
+  code: { optimize: false },
+} as const;
+
+const checks = new WeakMap<TSchema, Check>();
+let compile: Compile | undefined;
 
 /**
- * Whether a value matches a schema, which is compiled on first use. Ajv, which validates HTTP requests, would take a
- * quarter of a short command's time to load and compile.
+ * Whether a value matches a schema. Reuses Ajv, which is already loaded to validate HTTP requests. Each schema is
+ * compiled on first use.
  */
 export function matchesSchema<T extends TSchema>(schema: T, value: unknown): value is Static<T> {
   let check = checks.get(schema);
   if (check === undefined) {
-    check = Compile<object>(schema);
+    compile ??= ajvCompiler()({}, { customOptions: STRICT }) as unknown as Compile;
+    check = compile({ schema });
     checks.set(schema, check);
   }
-  return check.Check(value);
+  return check(value) === true;
 }

@@ -69,6 +69,8 @@ export interface Status {
   ownSessions(): bigint[];
   /** Calls `listener` for each event from any data source. Returns a function that unsubscribes. */
   subscribe(listener: (event: TimelineEvent) => void): () => void;
+  /** See `EnsembleObserver.checkClock`. */
+  checkClock(): void;
   /** Adds an event that other code has observed. */
   report(event: TimelineEvent): void;
 }

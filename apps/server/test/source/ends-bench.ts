@@ -36,6 +36,7 @@ export function endsBench(held: Readonly<Record<string, readonly string[]>> = {}
     },
     status: {
       subscribe: (each: Listener) => listeners.set('member', each),
+      checkClock: () => {},
       ownSessions: () => [],
       viewModel: { view: () => view },
       mntr,

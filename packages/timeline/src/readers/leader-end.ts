@@ -1,9 +1,7 @@
+import { BLIP_MS } from '../model/waiting-times.ts';
 import type { DrawnLanes } from './drawn-lanes.ts';
 import type { LaneRecord } from './recorded-lanes.ts';
 import { seenCause } from './seen-cause.ts';
-
-/** Polls find a dead leader and the followers that it has left within this time of each other, ms. */
-const SAME_FAULT_MS = 1_000;
 
 /** Dates the end of a leader at the first sign of it, because its followers may be polled before it is. */
 export function withLeaderEnds(lanes: DrawnLanes, records: readonly LaneRecord['summary'][]): DrawnLanes {
@@ -18,8 +16,7 @@ export function withLeaderEnds(lanes: DrawnLanes, records: readonly LaneRecord['
     changes: changes.map((change, at) => {
       const before = changes[at - 1];
       if (change.state !== 'down' || before?.state !== 'leader') return change;
-      const isNear = (tMs: number): boolean =>
-        tMs > before.tMs && Math.abs(change.tMs - tMs) <= SAME_FAULT_MS;
+      const isNear = (tMs: number): boolean => tMs > before.tMs && Math.abs(change.tMs - tMs) <= BLIP_MS;
       const record = ends.find(({ cause, startedAtMs }) => cause.member === id && isNear(startedAtMs));
       if (record === undefined) return change;
       return { ...change, tMs: Math.min(change.tMs, record.startedAtMs, ...leftMs.filter(isNear)) };

@@ -54,6 +54,19 @@ export class ListedSessions {
     sighting.timeoutMs = timeoutMs;
   }
 
+  setClockBack(byMs: number): void {
+    for (const sighting of this.#sightings.values()) {
+      const { connectedMs, missingMs, dumped } = sighting;
+      sighting.seenMs -= byMs;
+      sighting.connectedMs = connectedMs && connectedMs - byMs;
+      sighting.missingMs = missingMs && missingMs - byMs;
+      sighting.dumped = dumped && {
+        expiresMs: dumped.expiresMs && dumped.expiresMs - byMs,
+        atMs: dumped.atMs - byMs,
+      };
+    }
+  }
+
   /** A missing connection alone proves nothing, because clients move between members. */
   readConnections({ fromMs, atMs, connections, term }: ConnectionsReading): Departure[] {
     const listed = new Set<bigint>();

@@ -38,6 +38,8 @@ export interface SessionEnd {
 
 /** A rise of a leader's count of expired sessions between two readings. It includes sessions that were never listed. */
 export interface ExpiryCount {
+  /** A later count with the same ID corrects its times. */
+  readonly id: string;
   readonly fromMs: number;
   readonly atMs: number;
   readonly count: number;
@@ -70,6 +72,11 @@ export function currentSessionEnds<End extends SessionEnd>(revisions: Iterable<E
   for (const end of revisions)
     if (end.revision >= (latest.get(end.id)?.revision ?? 0)) latest.set(end.id, end);
   return [...latest.values()].filter(({ count }) => count > 0);
+}
+
+/** Returns the counts without those that were corrected. */
+export function currentExpiries(counts: readonly ExpiryCount[]): ExpiryCount[] {
+  return [...new Map(counts.map((each) => [each.id, each])).values()];
 }
 
 /** Returns the number of expiries that the leader counted in the periods that overlap `period`. */

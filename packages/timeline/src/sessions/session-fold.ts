@@ -13,6 +13,7 @@ import {
   ListedSessions,
 } from './listed-sessions.ts';
 import {
+  currentExpiries,
   currentSessionEnds,
   type ExpiryCount,
   expiriesAround,
@@ -75,7 +76,7 @@ export class SessionFold {
     this.#options = options;
     for (const end of currentSessionEnds(options.stored.ends)) this.#put(end);
     this.#changed.clear();
-    this.#expiries = options.stored.expiries;
+    this.#expiries = currentExpiries(options.stored.expiries);
   }
 
   /** The records of the last hour. */
@@ -109,7 +110,28 @@ export class SessionFold {
     this.#totals.set(member, { total, atMs });
     if (earlier === undefined || total <= earlier.total) return;
     const fromMs = Math.min(earlier.atMs, atMs) - SLOW_REPLY_MS;
-    this.#newExpiries.push({ fromMs, atMs, count: total - earlier.total });
+    this.#newExpiries.push({ id: this.#nextId(), fromMs, atMs, count: total - earlier.total });
+  }
+
+  /**
+   * Moves what this run has read and recorded to a wall clock that was set back, as the outages are moved. The times of
+   * transactions come from the leader's clock, and stay.
+   */
+  setClockBack(byMs: number): void {
+    const moved = <T extends Pick<SessionEnd, 'fromMs' | 'atMs'>>(period: T): T => ({
+      ...period,
+      fromMs: period.fromMs - byMs,
+      atMs: period.atMs - byMs,
+    });
+    this.listed.setClockBack(byMs);
+    for (const [member, { total, atMs }] of this.#totals)
+      this.#totals.set(member, { total, atMs: atMs - byMs });
+    for (const [session, ending] of this.#waiting)
+      if (ending.evidence[0] !== 'tap') this.#waiting.set(session, moved(ending));
+    for (const end of this.#ends.values())
+      if (this.#isOfThisRun(end) && end.evidence[0] !== 'tap') this.#revise(end, moved(end));
+    const own = this.#expiries.filter((each) => this.#isOfThisRun(each));
+    this.#newExpiries = currentExpiries([...own, ...this.#newExpiries]).map(moved);
   }
 
   /** Takes the end of a session with its cause. That replaces whatever polling has shown. */
@@ -142,7 +164,9 @@ export class SessionFold {
     this.#record([...this.#waiting.values()]);
     this.#waiting.clear();
     const expiries = this.#newExpiries.splice(0);
-    this.#expiries = [...this.#expiries, ...expiries].filter(({ atMs }) => nowMs - atMs < KEPT_MS);
+    this.#expiries = currentExpiries([...this.#expiries, ...expiries]).filter(
+      ({ atMs }) => nowMs - atMs < KEPT_MS,
+    );
     for (const end of this.#ends.values()) {
       if (end.how === 'unknown' && this.#isProvenExpired(end)) this.#revise(end, { how: 'expired' });
       if (end.count === 0 || nowMs - end.atMs >= KEPT_MS) this.#forget(end);
@@ -155,8 +179,18 @@ export class SessionFold {
   /** A silent client may have woken up and closed its session, so a server that counts expiries must have counted it. */
   #isProvenExpired(end: SessionEnd): boolean {
     if (!end.evidence.includes('silence')) return false;
-    const isOfThisRun = end.id.startsWith(this.#options.idPrefix);
-    return (isOfThisRun && this.#totals.size === 0) || expiriesAround(this.#expiries, end) >= end.count;
+    return (
+      (this.#isOfThisRun(end) && this.#totals.size === 0) || expiriesAround(this.#expiries, end) >= end.count
+    );
+  }
+
+  #isOfThisRun({ id }: { readonly id: string }): boolean {
+    return id.startsWith(this.#options.idPrefix);
+  }
+
+  #nextId(): string {
+    this.#lastId += 1;
+    return `${this.#options.idPrefix}${this.#lastId}`;
   }
 
   #endOf(session: bigint): Pick<SessionEnd, 'how' | 'evidence' | 'atMs'> | undefined {
@@ -227,8 +261,7 @@ export class SessionFold {
         continue;
       }
       close(key);
-      this.#lastId += 1;
-      const id = `${this.#options.idPrefix}${this.#lastId}`;
+      const id = this.#nextId();
       open.set(key, { end: { id, revision: 0, ...facts, count: 0, clients: [] }, added: [ending] });
     }
     for (const key of open.keys()) close(key);

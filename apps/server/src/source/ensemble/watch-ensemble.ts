@@ -152,6 +152,7 @@ export async function watchEnsemble(
         ),
       ownSessions: () => [viewModel.session ?? [], observer.sessions].flat().map(BigInt),
       subscribe: (listener) => observer.subscribe(({ event }) => listener(event)),
+      checkClock: () => observer.checkClock(),
       // Events of embedded members are slightly delayed. Publish others on their stream to keep the order.
       report: (event) => (ensemble === undefined ? observer.accept(event) : ensemble.publish(event)),
     },

@@ -37,11 +37,13 @@ const BLUR_MAX_MS = 10_000;
  * started.
  *
  * @param nowMs our clock when the answer arrived
+ * @param bound `latest` uses the end of that range instead of its middle, so that no time is converted to an earlier one
  * @returns a function that converts a printed time to ms on our clock, or to null if the offset is unknown
  */
 export function serverClock(
   coming: readonly ComingTime[],
   nowMs: number,
+  bound?: 'latest',
 ): (time: PrintedTime) => number | null {
   // Keep one offset range per zone: when daylight saving time starts or ends, an answer may contain two zones.
   const ranges = new Map<string, { least: number; most: number }>();
@@ -54,19 +56,21 @@ export function serverClock(
     range.most = Math.min(range.most, time.ms - nowMs);
     if (withinMs !== null) range.least = Math.max(range.least, time.ms - nowMs - withinMs);
   }
-  const aheadMs = new Map([...ranges].map(([zone, { least, most }]) => [zone, differenceIn(least, most)]));
+  const aheadMs = new Map(
+    [...ranges].map(([zone, { least, most }]) => [zone, differenceIn(least, most, bound)]),
+  );
   return ({ ms, zone }) => {
     const ahead = aheadMs.get(zone) ?? null;
     return ahead === null ? null : ms - ahead;
   };
 }
 
-function differenceIn(least: number, most: number): number | null {
+function differenceIn(least: number, most: number, bound?: 'latest'): number | null {
   const width = most - least;
   if (width < -2 * SLACK_MS || width >= ZONE_STEP_MS) return null;
   const middle = (least + most) / 2;
   const offset = Math.round(middle / ZONE_STEP_MS) * ZONE_STEP_MS;
   const isPossible = offset >= least - SLACK_MS && offset <= most + SLACK_MS;
   if (isPossible && Math.abs(offset) <= ZONE_MAX_MS) return offset;
-  return width <= BLUR_MAX_MS ? Math.round(middle) : null;
+  return width <= BLUR_MAX_MS ? Math.round(bound ? least : middle) : null;
 }

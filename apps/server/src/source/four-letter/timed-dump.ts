@@ -7,9 +7,15 @@ export interface TimedDump {
   readonly ephemerals: ReadonlyMap<bigint, readonly string[]>;
 }
 
-export function timedDump(dump: Dump, timeouts: ReadonlyMap<bigint, number>, atMs: number): TimedDump {
+/** @param bound see `serverClock` */
+export function timedDump(
+  dump: Dump,
+  timeouts: ReadonlyMap<bigint, number>,
+  atMs: number,
+  bound?: 'latest',
+): TimedDump {
   const { expiries, ephemerals } = dump;
-  const toOurs = serverClock(comingIn(dump, timeouts), atMs);
+  const toOurs = serverClock(comingIn(dump, timeouts), atMs, bound);
   const ours = [...expiries].map(([id, time]): [bigint, number | null] => [id, time && toOurs(time)]);
   return { expiries: new Map(ours), ephemerals };
 }

@@ -70,6 +70,7 @@ export class SessionEnds {
     sources.sessions.listen((_lines, isWhole, answers) => this.#onConnections(answers, isWhole));
     sources.sessions.onDump((dumps) => this.#onDumps(dumps));
     sources.status.subscribe((event) => {
+      if (event.type === 'clockSetBack') this.#setClockBack(Math.round(event.byMs));
       if (event.type === 'sessionOpened')
         this.#open(BigInt(event.session), hostOf(event.address), event.timeoutMs);
       if (event.type === 'sessionClosed' && sources.transactions.history === null)
@@ -89,7 +90,7 @@ export class SessionEnds {
 
   /** Call about once a second, and before the store closes. */
   step(): void {
-    const nowMs = this.#wallMs();
+    const nowMs = this.#nowMs();
     this.#readExpiryTotals(nowMs);
     const changed = this.#fold.step(nowMs);
     if (changed.ends.length + changed.expiries.length === 0) return;
@@ -131,6 +132,24 @@ export class SessionEnds {
     return { sinceMs: Math.max(sinceMs, oldestMs), ended };
   }
 
+  /** Everything that is kept has been moved to the clock that this reads. */
+  #nowMs(): number {
+    this.#sources.status.checkClock();
+    return this.#wallMs();
+  }
+
+  /** Returns false if an answer is dated by the clock as it was before it was set back. */
+  #isDated(replies: readonly MemberReply<unknown>[]): boolean {
+    const nowMs = this.#nowMs();
+    return replies.every(({ atMs }) => atMs <= nowMs);
+  }
+
+  #setClockBack(byMs: number): void {
+    this.#fold.setClockBack(byMs);
+    for (const [session, { host, expiresMs }] of this.#silent)
+      this.#silent.set(session, { host, expiresMs: expiresMs - byMs });
+  }
+
   #isOwn(session: bigint): boolean {
     const { writer, status } = this.#sources;
     return writer.clients.hasOpened(session) || status.ownSessions().includes(session);
@@ -161,7 +180,7 @@ export class SessionEnds {
   }
 
   #onConnections({ replies }: MemberReplies<ConnectionLine[]>, isWhole: boolean): void {
-    if (replies.length === 0) return;
+    if (replies.length === 0 || !this.#isDated(replies)) return;
     const connections = replies.flatMap(({ list }) =>
       // A substring would keep the member's whole answer in memory.
       list.map(({ session, address, timeoutMs }) => ({
@@ -183,10 +202,11 @@ export class SessionEnds {
 
   #onDumps(dumps: readonly MemberReply<Dump>[]): void {
     const leading = dumps.filter(({ list }) => [...list.expiries.values()].some((time) => time !== null));
-    if (leading.length === 0) return;
+    if (leading.length === 0 || !this.#isDated(leading)) return;
     const timeouts = new Map([...this.#timeouts, ...dumps.flatMap(({ list }) => [...list.timeouts])]);
+    // A deadline that is estimated too early would make a working client look silent.
     const { expiries, ephemerals } = mergeDumps(
-      leading.map(({ list, atMs }) => timedDump(list, timeouts, atMs)),
+      leading.map(({ list, atMs }) => timedDump(list, timeouts, atMs, 'latest')),
     );
     const atMs = Math.max(...leading.map((each) => each.atMs));
     this.#fold.readDump({ atMs, deadlines: expiries, ephemerals, timeouts });

@@ -6,6 +6,7 @@ import type {
   StandingView,
 } from '@vivarium/contract';
 import {
+  BLIP_MS,
   clientCountOf,
   type DrawnLanes,
   type DrawnState,
@@ -15,6 +16,7 @@ import {
   type LaneChange,
   liveLanes,
   recordedLanes,
+  STRAGGLERS_MS,
   stateAt,
   type WriteState,
   withoutRepeats,
@@ -30,10 +32,6 @@ import type { TimeAxis } from './time-axis.ts';
 
 /** How far the live lanes reach back, ms. */
 const WINDOW_MS = 300_000;
-/** The members' first answers arrive within this time, which the lanes leave out, ms. */
-const FIRST_ANSWERS_MS = 1_000;
-/** A member may report its role this long after the record of the first election has ended, ms. */
-const LATE_ROLE_MS = 5_000;
 
 /** A stretch of a lane. It ends where the next one begins. */
 export interface ChartBand<State> {
@@ -265,11 +263,11 @@ function startOf({ members, standing, failovers }: EnsembleView, drawn: DrawnLan
   const known = [...members, ...(standing.formerAddresses ?? [])].flatMap(
     ({ changes }) => changes?.find(({ state }) => state !== 'unknown') ?? [],
   );
-  const firstMs = Math.min(...known.map(({ sinceMs }) => sinceMs + FIRST_ANSWERS_MS));
+  const firstMs = Math.min(...known.map(({ sinceMs }) => sinceMs + BLIP_MS));
   const startedMs = failovers.findLast(({ cause }) => cause.kind === 'started')?.endedAtMs ?? 0;
   const joinedMs = drawn.members.map(
     ({ changes }) =>
-      changes.find(({ state, tMs }) => ROLES.includes(state) && tMs < startedMs + LATE_ROLE_MS)?.tMs ?? 0,
+      changes.find(({ state, tMs }) => ROLES.includes(state) && tMs < startedMs + STRAGGLERS_MS)?.tMs ?? 0,
   );
   return Math.min(nowMs - 1, Math.max(firstMs, Math.max(startedMs, ...joinedMs) + 1, nowMs - WINDOW_MS));
 }

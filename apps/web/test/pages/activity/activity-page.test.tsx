@@ -114,7 +114,7 @@ it.each<[Partial<SessionEndEntry>, RegExp]>([
   [{ count: 3, removed: 3 }, /\d\/registry\/pay-2 and at least 2 other ephemeral znodes were removed/],
   [
     { how: 'unknown', count: 13, removed: 13, expired: 6, host: '10.2.0.82' },
-    /13 sessions ended; .* at least 12 other .* · 6 sessions expired10\.2\.0\.82/,
+    /13 sessions ended; .* at least 12 other .* · at least 6 of them expired10\.2\.0\.82/,
   ],
   [{ how: 'expired', zxid: '0x1', count: 2, removed: 2, expired: 2 }, /2 sessions expired; .* and 1 other/],
 ])('warns of the end of a session only if it expired: %j', async (facts, text) => {

@@ -49,7 +49,7 @@ export const sessionExpired = defineRule({
     const logFacts = { status: { members }, serverLogs: logs };
     const late = lateClients(logFacts, context);
     const owners = changingOwners(comebacks, logFacts, context);
-    const { isObserved, expired, counts, own } = signs;
+    const { isObserved, expired, unknown, counts, own } = signs;
     const gaps: MissingData[] = isObserved ? [] : [...context.gapsOf(sessions), ...context.gapsOf(mntr)];
     if (!isObserved && gaps.length === 0)
       gaps.push({ code: 'noExpiries', reason: localize((t) => t.silentSession.noExpiries) });
@@ -57,7 +57,12 @@ export const sessionExpired = defineRule({
     const ignored = isLeak ? [] : expired.filter(isLeftBehind);
     const named = expired.filter((end) => end.host !== null && (isLeak || !isLeftBehind(end)));
     const counted = Math.max(counts.reduce((sum, { count }) => sum + count, 0) - own, expired.length);
-    const isPartial = counted > named.length + ignored.length;
+    // The sessions of one host often fail together, but only some are seen to be silent.
+    const unsure = new Set(unknown.map(({ host }) => host));
+    const isPartial =
+      counted > named.length + ignored.length ||
+      unsure.has(null) ||
+      named.some(({ host }) => unsure.has(host));
     const recorded = [...grouped(named, hostOfEnd)].map(([host, ends]) =>
       ofHost(host, ends, nameOf, isPartial, context),
     );

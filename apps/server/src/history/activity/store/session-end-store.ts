@@ -1,4 +1,4 @@
-import { currentSessionEnds, type SessionRecords } from '@vivarium/timeline';
+import { currentExpiries, currentSessionEnds, type SessionRecords } from '@vivarium/timeline';
 import type { SessionEndStore } from '../../../source/sessions/session-ends.ts';
 import type { EventLog, LoggedEvent } from './event-log.ts';
 
@@ -6,7 +6,7 @@ import type { EventLog, LoggedEvent } from './event-log.ts';
 export function sessionRecordsIn(events: readonly LoggedEvent[]): SessionRecords {
   return {
     ends: currentSessionEnds(events.filter((event) => event.kind === 'sessionEnd')),
-    expiries: events.filter((event) => event.kind === 'expiries'),
+    expiries: currentExpiries(events.filter((event) => event.kind === 'expiries')),
   };
 }
 

@@ -416,7 +416,7 @@ it('counts all sessions of a mass end in one row, beside the count of the leader
   }
   const sessions = ids.map((id) => `0x${id.toString(16)}`);
   log.add(endLine(sessions, 'unknown', START_MS, START_MS + 15_000));
-  log.add({ kind: 'expiries', fromMs: START_MS, atMs: START_MS + 24_000, count: 2_000 });
+  log.add({ kind: 'expiries', id: 'a', fromMs: START_MS, atMs: START_MS + 24_000, count: 2_000 });
   const { entries, counts } = await feed();
   expect(entries.filter(({ kind }) => kind === 'sessionEnd')).toMatchObject([
     { how: 'unknown', count: 2_000, leaderCount: 2_000, host: '10.2.0.9', endedAfterMs: START_MS },

@@ -116,6 +116,7 @@ export const en = {
   'end.closed': ({ text }) => `${text}; its client closed the session`,
   'end.unknown': ({ text }) => `${text}; its session ended`,
   'ends.expired': ({ n }) => `${plural(n, 'session', 'sessions')} expired`,
+  'ends.someExpired': ({ n }) => `at least ${formatInteger(n)} of them expired`,
   'ends.closed': ({ n }) => `${plural(n, 'session was', 'sessions were')} closed`,
   'ends.unknown': ({ n }) => `${plural(n, 'session', 'sessions')} ended`,
   'ends.removed': ({ text, removal }) => `${text}; ${removal}`,

@@ -88,7 +88,7 @@ function removalLine(entry: SessionEndEntry, texts: FeedTexts): FeedLine {
       .map((effect) => entryLine(effect, texts).text);
     const details = [
       ...(count > 1 && entry.endedAfterMs === undefined ? [texts.at('within', { span })] : []),
-      ...(expired > 0 && expired < count ? [feed('ends.expired', { n: expired })] : []),
+      ...(expired > 0 && expired < count ? [feed('ends.someExpired', { n: expired })] : []),
       ...[...named, ...successors].slice(0, EFFECTS_MAX),
     ];
     const ended = how === null ? removal : feed(`ends.${how}`, { n: count });

@@ -106,6 +106,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'end.closed': ({ text }) => `${text}，其客户端关闭了会话`,
   'end.unknown': ({ text }) => `${text}，其会话已结束`,
   'ends.expired': ({ n }) => `${formatInteger(n)} 个会话已过期`,
+  'ends.someExpired': ({ n }) => `其中至少 ${formatInteger(n)} 个已过期`,
   'ends.closed': ({ n }) => `${formatInteger(n)} 个会话已关闭`,
   'ends.unknown': ({ n }) => `${formatInteger(n)} 个会话已结束`,
   'ends.removed': ({ text, removal }) => `${text}，${removal}`,
