@@ -1,9 +1,11 @@
 // Compares the text of the three pages with each other, and the records behind them with what really happened.
 
 import { type Bounds, FAILOVERS_KEPT, HOUR_MS, type Outage, outageState } from '@vivarium/timeline';
+import { sessionRecordsIn } from '../../apps/server/src/history/activity/store/session-end-store.ts';
+import { sessionContradictions, sessionFalsehoods } from './check-sessions.ts';
 import type { Pages, Row } from './pages.ts';
 import type { Performance } from './play-script.ts';
-import { BUFFERED_MS } from './simulated-dashboard.ts';
+import { BUFFERED_MS, type SimulatedDashboard } from './simulated-dashboard.ts';
 
 /** An election's row names the stops from this long before it until this long after it, ms. */
 const [NAMED_BEFORE_MS, NAMED_AFTER_MS] = [3_000, 60_000];
@@ -21,8 +23,19 @@ function wentDown({ text }: Row): string[] {
   return subjects.flatMap((each) => each.match(NAME) ?? []);
 }
 
-/** Returns each statement in which two pages differ. Health must have been read without its limits. */
-export function contradictions({ failover, activity: all, health }: Pages, nowMs: number): string[] {
+/** Returns all that is wrong with the pages. Health must have been read without its limits. */
+export function faultsOf(pages: Pages, { log }: SimulatedDashboard, performance: Performance): string[] {
+  const records = sessionRecordsIn(log.events);
+  return [
+    ...contradictions(pages, performance.stage.machine.wallMs()),
+    ...falsehoods([...log.outages.values()], performance),
+    ...sessionContradictions(pages, records),
+    ...sessionFalsehoods(pages, records, performance),
+  ];
+}
+
+/** Returns each statement in which two pages differ. */
+function contradictions({ failover, activity: all, health }: Pages, nowMs: number): string[] {
   // Failover ends with the oldest of its latest elections.
   const isCut = count(failover, ELECTION) >= FAILOVERS_KEPT;
   const activity = all.filter(({ atMs }) => !isCut || atMs > failover[0]!.atMs - NAMED_BEFORE_MS);
@@ -32,7 +45,7 @@ export function contradictions({ failover, activity: all, health }: Pages, nowMs
   };
   const figure = (pattern: RegExp): number => Number(pattern.exec(health.join('\n'))?.[1] ?? 0);
   const isSameStop = (listed: Row, stop: Row): boolean => {
-    if (stop.text.includes(' · between ')) return listed.atMs <= stop.atMs;
+    if (stop.text.includes(' · between ')) return listed.atMs - NAMED_BEFORE_MS <= stop.atMs;
     if (/^m\d went down( · back.*)?$/.test(listed.text)) return listed.atMs === stop.atMs;
     return stop.atMs >= listed.atMs - NAMED_BEFORE_MS && stop.atMs <= listed.atMs + NAMED_AFTER_MS;
   };
@@ -64,7 +77,11 @@ export function contradictions({ failover, activity: all, health }: Pages, nowMs
     );
     if (!isListed || !hasLength) found.push(`Activity lacks "${text}"`);
   }
-  compare('elections on Failover and Activity', count(failover, ELECTION), count(activity, ELECTION));
+  // Failover lists an election with an unknown winner by its outage alone.
+  const elections = [failover, activity].map(
+    (rows) => count(rows, ELECTION) - count(rows, /unidentified leader was elected/),
+  );
+  compare('elections on Failover and Activity', ...elections);
   if (count(failover, /quorum was lost/i) > count(activity, /^Quorum lost/))
     found.push('Activity lacks a lost quorum');
   if (figure(/(\d+) elections? in/) > count(all, ELECTION))
@@ -73,7 +90,7 @@ export function contradictions({ failover, activity: all, health }: Pages, nowMs
 }
 
 /** Returns each record whose bounds miss the truth, and each stop that a poll saw and that has no record of its own. */
-export function falsehoods(outages: readonly Outage[], performance: Performance): string[] {
+function falsehoods(outages: readonly Outage[], performance: Performance): string[] {
   const { stage, acts, seenStops, offsetsMs } = performance;
   const { truth, setUp, world } = stage;
   const holds = ({ min, max }: Bounds, trueMs: number, lateMs = 0): boolean =>
@@ -81,7 +98,8 @@ export function falsehoods(outages: readonly Outage[], performance: Performance)
   const found: string[] = [];
   const kills = acts.filter(({ act }) => act === 'kill');
   const unrecorded = new Set(kills);
-  for (const outage of outages.filter(({ kind }) => kind !== 'behind')) {
+  // After changes of the clock, the bounds can fit several stops, so the latest record takes the latest one.
+  for (const outage of outages.filter(({ kind }) => kind !== 'behind').reverse()) {
     const { start, end, ending, lengthMs, wasOutAtStart } = outage;
     const report = (what: string) => found.push(`${what}: ${JSON.stringify(outage)}`);
     if (outage.kind === 'ensemble') {

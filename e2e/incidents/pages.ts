@@ -1,6 +1,7 @@
 // Produces the rows of Failover, Activity and Health with the code of the server and the web app.
 
 import { englishReason } from '@vivarium/timeline';
+import { sessionExpired } from '../../apps/server/src/health/rules/clients/session-expired.ts';
 import { restarts } from '../../apps/server/src/health/rules/logs/restarts.ts';
 import { leaderChanges } from '../../apps/server/src/health/rules/members/leader-changes.ts';
 import { listedEvents } from '../../apps/server/src/history/activity/format/events/listed-events.ts';
@@ -11,6 +12,8 @@ import { en as failoverTexts } from '../../apps/web/src/pages/failover/en.ts';
 import { otherOutages } from '../../apps/web/src/pages/failover/outages.ts';
 import { en as activityTexts } from '../../apps/web/src/shared/activity/en.ts';
 import { entryLine } from '../../apps/web/src/shared/activity/entry-line.ts';
+import { en as feedTexts } from '../../apps/web/src/shared/activity/feed/en.ts';
+import { feedLine } from '../../apps/web/src/shared/activity/feed/feed-line.ts';
 import { en } from '../../apps/web/src/shared/i18n/en.ts';
 import { translate } from '../../apps/web/src/shared/i18n/message.ts';
 import type { SimulatedDashboard } from './simulated-dashboard.ts';
@@ -24,6 +27,9 @@ export interface Pages {
   /** Oldest first. */
   readonly failover: readonly Row[];
   readonly activity: readonly Row[];
+  /** The rows of Activity's Sessions tab, and the count on that tab. */
+  readonly sessions: readonly Row[];
+  readonly sessionCount: number;
   readonly health: readonly string[];
 }
 
@@ -31,8 +37,13 @@ const t = translate(en);
 const joined = (...parts: (string | undefined)[]): string => parts.filter(Boolean).join(' · ');
 
 /** @param healthLimit replaces the rules' limits, so that Health states its counts for fewer incidents */
-export function readPages(dashboard: SimulatedDashboard, nowMs: number, healthLimit?: 'any'): Pages {
+export async function readPages(
+  dashboard: SimulatedDashboard,
+  nowMs: number,
+  healthLimit?: 'any',
+): Promise<Pages> {
   const { log, viewModel } = dashboard;
+  const { tab, signs } = await dashboard.sessions.read();
   const ensemble = viewModel.view();
   const outages = otherOutages(outageList(log), ensemble);
   const failover = electionRows(outages, { ensemble, t, tFailover: translate(failoverTexts) })
@@ -51,10 +62,18 @@ export function readPages(dashboard: SimulatedDashboard, nowMs: number, healthLi
     const { text, name, detail } = entryLine(told as never, texts as never);
     return { atMs, text: joined(text.replaceAll('\0', name), detail) };
   });
-  const facts = { status: ensemble, serverLogs: [], outages: viewModel.current.outages };
+  const sessions = tab.entries.map((entry) => {
+    const { text, name, detail, origin } = feedLine(entry, { ...texts, feed: translate(feedTexts) } as never);
+    return {
+      atMs: 'atMs' in entry ? entry.atMs : 0,
+      text: joined(text.replaceAll('\0', name), detail, origin),
+    };
+  });
+  const facts = { sessionEnds: signs, status: ensemble, serverLogs: [], outages: viewModel.current.outages };
   const health = [
     judge(restarts, facts, nowMs, healthLimit && 1),
     judge(leaderChanges, facts, nowMs, healthLimit && 0),
+    judge(sessionExpired, facts, nowMs),
   ].flatMap(({ findings }) => findings.map(({ text, evidence }) => joined(text.en, evidence.en)));
-  return { failover, activity, health };
+  return { failover, activity, sessions, sessionCount: tab.counts.sessions, health };
 }

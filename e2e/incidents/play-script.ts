@@ -8,7 +8,9 @@ import type { Stage } from '../../packages/sim/test/observer/faults.ts';
 import { type Act, takeStep } from '../../packages/sim/test/observer/incidents.ts';
 import type { SetUp } from '../../packages/sim/test/observer/set-up.ts';
 import { startEnsemble } from '../../packages/sim/test/observer/simulate-observer.ts';
+import { type Fate, SessionPopulation } from './session-population.ts';
 import { type SimulatedDashboard, startDashboard } from './simulated-dashboard.ts';
+import type { SessionStage } from './simulated-sessions.ts';
 
 /** The wall clock at the start of a run: 2026-01-01 12:00:00 UTC. */
 export const START_MS = Date.UTC(2026, 0, 1, 12);
@@ -18,22 +20,27 @@ const SECOND_US = 1_000_000;
  * One line of a script: `SECOND ACT [ARGUMENT]`. An act on a member names it as `leader`, `follower` or `other` (the
  * last follower), which keep their first meaning, as `current` (the leader at that time), as `same` (the member
  * of the last act) or by its ID. The other acts are `stopVivarium`, `crashVivarium`, `startVivarium`, `setClock SECONDS`, `sleep SECONDS` and `look`.
+ * `connect HOST COUNT TIMEOUT_SECONDS [znodes]` opens sessions, and each `Fate` takes such a host. `pace PACE` sets how
+ * often Health reads the sessions in the whole run.
  */
 export type Script = readonly string[];
 
 export interface Performance {
   readonly stage: Stage;
+  readonly sessions: SessionStage;
   /** The acts on members, at their true times. */
   readonly acts: { readonly atMs: number; readonly act: Act; readonly sid: number }[];
   /** The true times at which a poll found the port of a member closed that had responded to the last one. */
   readonly seenStops: { readonly atMs: number; readonly sid: number }[];
+  /** The true times at which the dashboard was started. */
+  readonly startsMs: number[];
   readonly crashesMs: number[];
   /** Each difference between the dashboard's clock and the true time. */
   readonly offsetsMs: number[];
 }
 
 /** Called at each `look`, and before the dashboard stops. */
-export type Look = (dashboard: SimulatedDashboard, performance: Performance, act: string) => void;
+export type Look = (dashboard: SimulatedDashboard, performance: Performance, act: string) => Promise<void>;
 
 /** The dashboard starts at second 5. */
 export async function playScript(seed: number, setUp: SetUp, script: Script, look: Look): Promise<void> {
@@ -45,7 +52,18 @@ export async function playScript(seed: number, setUp: SetUp, script: Script, loo
     process.env.VIVARIUM_TRACE ? console.log : undefined,
   );
   const { machine, world, truth } = stage;
-  const performance: Performance = { stage, acts: [], seenStops: [], crashesMs: [], offsetsMs: [START_MS] };
+  const population = new SessionPopulation(stage, START_MS);
+  const pace = script.find((line) => line.includes(' pace '))?.split(' ')[2] ?? 'watched';
+  const sessions = { population, pace, missedMs: new Map() } as SessionStage;
+  const performance: Performance = {
+    stage,
+    sessions,
+    acts: [],
+    seenStops: [],
+    startsMs: [],
+    crashesMs: [],
+    offsetsMs: [START_MS],
+  };
   const cast = new Map<string, number>();
   const castAs = (role: string): number => {
     const leader = truth.now.leader ?? 1;
@@ -60,16 +78,17 @@ export async function playScript(seed: number, setUp: SetUp, script: Script, loo
   let lastSid = 0;
   machine.aheadMs = START_MS;
   try {
-    for (const line of ['5 startVivarium', ...script]) {
-      const [second, act = '', argument = ''] = line.split(' ');
+    for (const line of ['5 startVivarium', ...script.filter((each) => !each.includes(' pace '))]) {
+      const [second, act = '', argument = '', ...more] = line.split(' ');
       const atMs = Number(second) * 1_000;
       await machine.runUntil(atMs * 1_000);
       if (act === 'startVivarium') {
-        dashboard = await startDashboard(stage, directory);
+        dashboard = await startDashboard(stage, sessions, directory);
+        performance.startsMs.push(atMs);
         noteStops(dashboard, performance);
-      } else if (act === 'look') look(dashboard!, performance, act);
+      } else if (act === 'look') await look(dashboard!, performance, act);
       else if (act === 'stopVivarium' || act === 'crashVivarium') {
-        look(dashboard!, performance, act);
+        await look(dashboard!, performance, act);
         if (act === 'crashVivarium') performance.crashesMs.push(atMs);
         await dashboard!.stop(act === 'stopVivarium' ? 'stop' : 'crash');
         dashboard = undefined;
@@ -81,7 +100,10 @@ export async function playScript(seed: number, setUp: SetUp, script: Script, loo
         performance.offsetsMs.push(machine.aheadMs, ...moved);
       } else if (act === 'sleep') {
         machine.suspend('sleep', Number(argument) * SECOND_US);
-      } else {
+      } else if (act === 'connect')
+        population.connect(argument, Number(more[0]), Number(more[1]) * 1_000, more[2] === 'znodes');
+      else if (act.endsWith('Clients')) population.strike(argument, act as Fate);
+      else {
         lastSid = argument === 'same' ? lastSid : castAs(argument);
         performance.acts.push({ atMs, act: act as Act, sid: lastSid });
         takeStep(act as Act, world.host(lastSid), stage);

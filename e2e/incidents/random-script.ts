@@ -55,13 +55,30 @@ const DISTURBANCES: Record<string, (prng: SimPrng, second: number) => Step[]> = 
   sleep: (prng, second) => [[second, `sleep ${prng.between(3, 8)}`]],
 };
 
-/** Returns three incidents, each with something that happens to the dashboard before, during or after it. */
+/** Returns the steps of clients that connect before `second`, and stop soon after it. The watch names 200 owners. */
+function clientsOf(prng: SimPrng, host: string, second: number): Step[] {
+  const traits = [prng.pick([1, 1, 2, 12, 12, 230]), prng.pick([4, 10, 10]), prng.pick(['', 'znodes'])];
+  const fate = prng.pick(['killClients', 'freezeClients', 'freezeClients', 'closeClients']);
+  return [
+    [second - prng.pick([1, 6, 6]), `connect ${host} ${traits.join(' ')}`],
+    [second + prng.between(0, 100) / 10, `${fate} ${host}`],
+  ];
+}
+
+/**
+ * Returns three incidents, each with something that happens to the dashboard before, during or after it, and with two
+ * hosts whose sessions end.
+ */
 export function randomScript(prng: SimPrng, voters: number): Script {
   const steps = [12, 46, 80].flatMap((from): Step[] =>
     [
       ...prng.pick(Object.values(INCIDENTS))(prng, voters),
       ...prng.pick(Object.values(DISTURBANCES))(prng, prng.between(-20, 200) / 10),
     ].map(([second, act]) => [from + second, act]),
+  );
+  steps.push(
+    [0, `pace ${prng.pick(['rest', 'watched', 'hurried', 'hurried'])}`],
+    ...[12, 12, 46, 46, 80, 80].flatMap((from, at) => clientsOf(prng, `10.0.0.${at + 1}`, from)),
   );
   const last: Step[] = [
     [120, 'stopVivarium'],

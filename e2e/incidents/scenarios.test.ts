@@ -5,7 +5,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import type { SetUp } from '../../packages/sim/test/observer/set-up.ts';
-import { contradictions, falsehoods } from './check-pages.ts';
+import { faultsOf } from './check-pages.ts';
 import { type Row, readPages } from './pages.ts';
 import { playScript } from './play-script.ts';
 
@@ -38,17 +38,17 @@ it.each(readdirSync(DIRECTORY))('shows the pages of %s', async (name) => {
   const [head = ''] = readFileSync(file, 'utf8').split(SEPARATOR);
   const script = head.split('\n').filter((line) => /^\d/.test(line));
   const shown: string[] = [];
-  await playScript(1, STOCK, script, (dashboard, performance, act) => {
+  const setUp = head.includes(' connect ') ? { ...STOCK, whitelist: ['srvr', 'mntr'] } : STOCK;
+  await playScript(1, setUp, script, async (dashboard, performance, act) => {
     if (act !== 'look') return;
     const nowMs = performance.stage.machine.wallMs();
-    const { failover, activity, health } = readPages(dashboard, nowMs);
+    const { failover, activity, sessions, health } = await readPages(dashboard, nowMs);
     shown.push(
       section('Failover', failover.map(lineOf)) +
-        section('Activity', activity.map(lineOf)) +
+        section('Activity', [...activity, ...sessions].sort((a, b) => a.atMs - b.atMs).map(lineOf)) +
         section('Health', health),
     );
-    expect.soft(contradictions(readPages(dashboard, nowMs, 'any'), nowMs)).toEqual([]);
-    expect.soft(falsehoods([...dashboard.log.outages.values()], performance)).toEqual([]);
+    expect.soft(faultsOf(await readPages(dashboard, nowMs, 'any'), dashboard, performance)).toEqual([]);
   });
   await expect([head, ...shown].join(SEPARATOR)).toMatchFileSnapshot(file);
 });

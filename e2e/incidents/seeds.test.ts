@@ -5,13 +5,15 @@ import { expect, it } from 'vitest';
 import { SimPrng } from '../../packages/sim/src/prng/prng.ts';
 import { chooseSetUp } from '../../packages/sim/test/observer/set-up.ts';
 import { inFullSight } from '../../packages/sim/test/observer/simulate-incident.ts';
-import { contradictions, falsehoods } from './check-pages.ts';
+import { faultsOf } from './check-pages.ts';
 import { type Pages, readPages } from './pages.ts';
 import { playScript } from './play-script.ts';
 import { randomScript } from './random-script.ts';
 
-const [first = 1, last = first] = (process.env.VIVARIUM_INCIDENT_SEEDS ?? '1..12').split('..').map(Number);
-const seeds = Array.from({ length: last - first + 1 }, (_, at) => first + at);
+const [first = 1, last = first] = (process.env.VIVARIUM_INCIDENT_SEEDS ?? '1..7').split('..').map(Number);
+/** These have found a fault, so they run by default too. */
+const PINNED = process.env.VIVARIUM_INCIDENT_SEEDS === undefined ? [13, 101, 265, 295, 461] : [];
+const seeds = [...Array.from({ length: last - first + 1 }, (_, at) => first + at), ...PINNED];
 
 it.each(seeds)(
   'Failover, Activity and Health agree with each other and the facts for seed %i',
@@ -21,14 +23,11 @@ it.each(seeds)(
     const script = randomScript(prng, setUp.voters);
     const looks: Pages[] = [];
     let found: string[] = [];
-    await playScript(seed, setUp, script, (dashboard, performance) => {
+    await playScript(seed, setUp, script, async (dashboard, performance) => {
       const nowMs = performance.stage.machine.wallMs();
-      const pages = readPages(dashboard, nowMs, 'any');
+      const pages = await readPages(dashboard, nowMs, 'any');
       looks.push(pages);
-      found = [
-        ...contradictions(pages, nowMs),
-        ...falsehoods([...dashboard.log.outages.values()], performance),
-      ];
+      found = faultsOf(pages, dashboard, performance);
     });
     const [beforeRestart, afterRestart] = looks.slice(-2) as [Pages, Pages];
     const course = JSON.stringify({ setUp, script: script.join('; '), ...afterRestart }, null, 1);

@@ -9,6 +9,7 @@ import { FailoverLog } from '../../apps/server/src/source/ensemble/past/failover
 import { EnsembleViewModel } from '../../apps/server/src/source/ensemble/views/view-model.ts';
 import type { Stage } from '../../packages/sim/test/observer/faults.ts';
 import { startObserver } from '../../packages/sim/test/observer/start-observer.ts';
+import { followSessions, type SessionStage } from './simulated-sessions.ts';
 
 /** The event log writes its lines after this long, so a crash loses the newer ones, ms. */
 export const BUFFERED_MS = 500;
@@ -16,10 +17,17 @@ export const BUFFERED_MS = 500;
 export type SimulatedDashboard = Awaited<ReturnType<typeof startDashboard>>;
 
 /** Starts one run of the dashboard on the files that earlier runs have left in `directory`. */
-export async function startDashboard(stage: Stage, directory: string) {
+export async function startDashboard(stage: Stage, sessionStage: SessionStage, directory: string) {
   const { machine } = stage;
   const wallMs = () => machine.wallMs();
   const log = await EventLog.open(directory, wallMs);
+  /** When each line of this run was added to the log, by the monotonic clock. */
+  const addedAtMs: number[] = [];
+  const add = log.add.bind(log);
+  log.add = (facts, atMs) => {
+    addedAtMs.push(machine.nowMs());
+    add(facts, atMs);
+  };
   const elections = await FailoverLog.open(directory, wallMs);
   const earlier = elections.restore(log.earlierRecords());
   const viewModel = new EnsembleViewModel(
@@ -29,22 +37,21 @@ export async function startDashboard(stage: Stage, directory: string) {
   );
   const recorder = new EnsembleRecorder(log);
   const observer = startObserver(stage, (options) => new EnsembleObserver({ ...options, earlier }));
-  /** When each line of this run was added to the log, by the monotonic clock. */
-  const addedAtMs: number[] = [];
-  const storedLines = log.events.length;
   const record = (): void => {
     viewModel.update(observer.view);
     elections.update(observer.view);
     recorder.update(observer.view);
-    while (storedLines + addedAtMs.length < log.events.length) addedAtMs.push(machine.nowMs());
   };
   record();
   const unsubscribe = observer.subscribe(record);
+  const sessions = followSessions(stage, sessionStage, { log, observer, viewModel });
   return {
     log,
+    sessions,
     observer,
     viewModel,
     async stop(how: 'stop' | 'crash'): Promise<void> {
+      sessions.stop(how);
       unsubscribe();
       observer.stop();
       const { view } = observer;

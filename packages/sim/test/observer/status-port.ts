@@ -11,6 +11,8 @@ export const READ = 'read';
 export class StatusPort {
   /** If set, replaces the member's own number of connections. */
   connections: (() => number) | undefined;
+  /** If set, `mntr` includes this count. */
+  expiredSessions: (() => number) | undefined;
   readonly #host: MemberHost;
   readonly #setUp: SetUp;
   readonly #sessions = new Set<Wire>();
@@ -76,9 +78,10 @@ export class StatusPort {
     if (!this.#setUp.whitelist.includes(command))
       return [`${command} is not executed because it is not in the whitelist.`];
     if (!this.#isOpen) return ['This ZooKeeper instance is not currently serving requests'];
+    const expired = this.expiredSessions ? [`zk_stale_sessions_expired\t${this.expiredSessions()}`] : [];
     return command === 'srvr'
       ? srvr(member, this.#setUp.version, this.#received, this.connections?.())
-      : mntr(member, this.#reads.get(member) ?? 0).filter(
+      : [...mntr(member, this.#reads.get(member) ?? 0), ...expired].filter(
           (line) => this.#setUp.version !== '3.4.14' || !/^zk_(cnt|sum)_/.test(line),
         );
   }

@@ -5,12 +5,11 @@ import { NOTICES, packConfig } from './pack-config.mjs';
 import { root } from './run.mjs';
 
 /**
- * Packs a short command once more by itself. Opening the chunks that it shares with other commands would take at least
+ * Packs `vivarium status` once more by itself. Opening the fifty chunks that it shares with other commands would take
  * a quarter of its time. It is CommonJS, because an `import` of a built-in module loads all of its lazy parts.
  * @param {string} folder
- * @param {string} command
  */
-async function addApart(folder, command) {
+async function addStatus(folder) {
   const config = packConfig(folder);
   await build({
     ...config,
@@ -19,11 +18,11 @@ async function addApart(folder, command) {
       emptyOutDir: false,
       license: false,
       rolldownOptions: {
-        input: join(root, `apps/cli/src/${command}-main.ts`),
+        input: join(root, 'apps/cli/src/status-main.ts'),
         output: {
           format: 'cjs',
           entryFileNames: '[name].cjs',
-          chunkFileNames: `${command}-main-[name].cjs`,
+          chunkFileNames: 'status-main-[name].cjs',
           strict: true,
           comments: false,
         },
@@ -73,5 +72,5 @@ function addMissingLicences(notices) {
 const [folder] = process.argv.slice(2);
 if (folder === undefined) throw new Error('Usage: node pack.mjs FOLDER');
 await build(packConfig(folder));
-await Promise.all([addApart(folder, 'status'), addApart(folder, 'import'), addCommonJs(folder)]);
+await Promise.all([addStatus(folder), addCommonJs(folder)]);
 addMissingLicences(join(folder, NOTICES));

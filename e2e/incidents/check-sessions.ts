@@ -1,0 +1,86 @@
+// Compares what Activity and Health say about sessions with each other, and with how the sessions really ended.
+
+import { type SessionRecords, sessionsOf } from '@vivarium/timeline';
+import type { Pages } from './pages.ts';
+import type { Performance } from './play-script.ts';
+import { BUFFERED_MS } from './simulated-dashboard.ts';
+
+/** The records of session ends are stored at this interval, ms. */
+const STEP_MS = 1_000;
+
+const sum = (counts: readonly number[]): number => counts.reduce((all, each) => all + each, 0);
+const numberIn = (text: string, pattern: RegExp): number =>
+  Number(pattern.exec(text)?.[1]?.replaceAll(',', '') ?? 0);
+
+/** Returns how many sessions a row of Activity says have ended, and how many of them it says have expired. */
+function countsIn(text: string): { readonly ended: number; readonly expired: number } {
+  const ended = /its session/.test(text) ? 1 : numberIn(text, /^([\d,]+) sessions? /);
+  const isAll = /^[\d,]+ sessions? expired|its session expired/.test(text);
+  return { ended, expired: isAll ? ended : numberIn(text, / · at least ([\d,]+) of them expired/) };
+}
+
+/** Returns each count in which the pages differ from each other or from the records. */
+export function sessionContradictions(pages: Pages, { ends }: SessionRecords): string[] {
+  const found: string[] = [];
+  const compare = (what: string, ...counts: number[]): void => {
+    if (new Set(counts).size > 1) found.push(`${what}: ${counts.join(' and ')}`);
+  };
+  const rows = pages.sessions.map(({ text }) => countsIn(text));
+  const [ended, expired] = [sum(rows.map((row) => row.ended)), sum(rows.map((row) => row.expired))];
+  const recorded = sum(ends.map(({ count }) => count));
+  compare('ended sessions in the rows, on the tab and in the records', ended, pages.sessionCount, recorded);
+  const known = ends.filter(({ how }) => how === 'expired');
+  compare('expired sessions in the rows and the records', expired, sum(known.map(({ count }) => count)));
+  const named = sum(pages.health.map((text) => numberIn(text, /([\d,]+) sessions? from the client/)));
+  compare('expired sessions on Activity and Health', expired, named);
+  const unknown = sum(pages.health.map((text) => numberIn(text, /([\d,]+) sessions? ended for an unknown/)));
+  if (unknown > ended - expired) found.push(`Health has ${unknown} ends for an unknown reason`);
+  return found;
+}
+
+/** Returns each record or count that the truth refutes, and each end that a poll saw and that has no record. */
+export function sessionFalsehoods(
+  { health }: Pages,
+  { ends, expiries }: SessionRecords,
+  { sessions: { population, missedMs }, stage, offsetsMs, startsMs, crashesMs }: Performance,
+): string[] {
+  const found = new Set<string>();
+  const holds = ({ fromMs, atMs }: (typeof expiries)[number], trueMs: number): boolean =>
+    offsetsMs.some((offsetMs) => trueMs + offsetMs >= fromMs && trueMs + offsetMs <= atMs);
+  const recorded = new Set<bigint>();
+  for (const record of ends)
+    for (const { session, host } of sessionsOf(record)) {
+      const { clients: _clients, ...facts } = record;
+      const report = (what: string) => found.add(`${what}: ${JSON.stringify(facts)}`);
+      const { end, host: trueHost } = population.all.get(session)!;
+      if (end === null) report('still open');
+      else if (!holds(record, end.atMs)) report(`ended at ${end.atMs}, outside the bounds`);
+      else if (record.how !== 'unknown' && record.how !== end.how) report(`was ${end.how}`);
+      else if (end.atMs > startsMs.at(-1)! && record.atMs > stage.machine.wallMs())
+        report('lies in the future');
+      if (host !== null && host !== trueHost) report(`came from ${trueHost}`);
+      if (recorded.has(session)) report('recorded twice');
+      recorded.add(session);
+    }
+  for (const [session, atMs] of missedMs) {
+    const isLost = crashesMs.some((crashMs) => crashMs >= atMs && crashMs - atMs <= STEP_MS + BUFFERED_MS);
+    if (!recorded.has(session) && !isLost) found.add(`an end that was seen at ${atMs} has no record`);
+  }
+  const expired = [...population.all.values()].filter(({ end }) => end?.how === 'expired');
+  for (const counted of expiries)
+    if (counted.count > expired.filter(({ end }) => holds(counted, end!.atMs)).length)
+      found.add(`fewer expired within ${JSON.stringify(counted)}`);
+  const stated = health.filter((text) => /^(At least )?[\d,]+ sessions? (from .* )?expired/.test(text));
+  for (const text of stated) {
+    const hosts: string[] = /from /.test(text.split(' · ')[0]!) ? text.match(/10\.0\.0\.\d+/g)! : [];
+    const meant = expired.filter(({ host }) => hosts.length === 0 || hosts.includes(host));
+    const observed = meant.filter(({ id }) => recorded.has(id));
+    const said = numberIn(text, /([\d,]+) session/);
+    if (said > meant.length || (said < observed.length && !text.startsWith('At least')))
+      found.add(`${meant.length} expired: ${text}`);
+  }
+  const summed = stated.filter((text) => !/ hosts expired/.test(text));
+  if (sum(summed.map((text) => numberIn(text, /([\d,]+) session/))) > expired.length)
+    found.add('Health counts a session twice');
+  return [...found];
+}

@@ -1,0 +1,131 @@
+// Runs Vivarium's own code from the answers to `cons` and `dump` to the records of session ends, and to their readers.
+
+import type { ActivityPage } from '@vivarium/contract';
+import { hex64 } from '@vivarium/jute';
+import type { EnsembleObserver } from '@vivarium/observe';
+import type { TimelineEvent } from '@vivarium/timeline';
+import type { CollectionPace } from '../../apps/server/src/health/engine/collector.ts';
+import { FactStore } from '../../apps/server/src/health/engine/fact-store.ts';
+import { sessionEnds } from '../../apps/server/src/health/facts/session-ends.ts';
+import { readFeed } from '../../apps/server/src/history/activity/format/feed/activity-feed.ts';
+import { EphemeralOwnerLookup } from '../../apps/server/src/history/activity/record/ephemeral-owners.ts';
+import { SeenChanges, WINDOW_MS } from '../../apps/server/src/history/activity/record/seen-changes.ts';
+import { ClientRegistry } from '../../apps/server/src/history/activity/store/client-registry.ts';
+import type { EventLog } from '../../apps/server/src/history/activity/store/event-log.ts';
+import { sessionEndStore } from '../../apps/server/src/history/activity/store/session-end-store.ts';
+import type { EnsembleViewModel } from '../../apps/server/src/source/ensemble/views/view-model.ts';
+import type { ListReader } from '../../apps/server/src/source/four-letter/ask-members.ts';
+import { SessionEnds } from '../../apps/server/src/source/sessions/session-ends.ts';
+import { SessionSources } from '../../apps/server/src/source/sessions/session-sources.ts';
+import type { Stage } from '../../packages/sim/test/observer/faults.ts';
+import { OWN_SESSION, type SessionPopulation } from './session-population.ts';
+
+/** The sessions of a run, and how often Health reads them. */
+export interface SessionStage {
+  readonly population: SessionPopulation;
+  readonly pace: CollectionPace;
+  /** The true time at which a leader's `dump` first lacked a session that the same run of the dashboard had in one. */
+  readonly missedMs: Map<bigint, number>;
+}
+
+interface Parts {
+  readonly log: EventLog;
+  readonly observer: EnsembleObserver;
+  readonly viewModel: EnsembleViewModel;
+}
+
+/** Stands in for the client of the four-letter commands. Its answers take no time. */
+function askerOf({ world, machine }: Stage, { population }: SessionStage) {
+  const members = world.hosts.map(({ sid }) => ({ id: sid }));
+  const askAll = async <T>({ word, text }: ListReader<T>, _timing: unknown, asked = members) => ({
+    replies: asked
+      .filter(({ id }) => population.serves(id))
+      .map(({ id }) => {
+        const list = text(word === 'cons' ? population.cons(id) : population.dump(id));
+        return { member: id, list, atMs: machine.wallMs(), source: 'fourLetter' };
+      }),
+    blind: asked
+      .filter(({ id }) => !population.serves(id))
+      .map(({ id }) => ({ member: id, word, line: null, reason: { code: 'notAsked' } })),
+  });
+  return { members, askAll };
+}
+
+function noteMissed(sessions: SessionSources, { world }: Stage, { missedMs }: SessionStage): void {
+  let dumped: bigint[] = [];
+  sessions.onDump((dumps) => {
+    const { expiries } = dumps.find(({ list }) => list.expiries.get(OWN_SESSION))?.list ?? {};
+    if (expiries === undefined) return;
+    for (const id of dumped) if (!expiries.has(id)) missedMs.set(id, world.schedule.nowUs / 1_000);
+    dumped = [...expiries.keys()];
+  });
+}
+
+export function followSessions(
+  stage: Stage,
+  sessionStage: SessionStage,
+  { log, observer, viewModel }: Parts,
+) {
+  const { machine } = stage;
+  const { population, pace } = sessionStage;
+  const wallMs = () => machine.wallMs();
+  const sessions = new SessionSources({ fourLetter: askerOf(stage, sessionStage) as never });
+  const isOwn = (id: bigint): boolean => id === OWN_SESSION;
+  const source = {
+    sessions,
+    transactions: { history: null, listen: () => {} },
+    writer: { clients: { hasOpened: isOwn, own: { sessions: { expired: [] } } } },
+    status: {
+      viewModel,
+      mntr: (id: number) => observer.mntr(id),
+      checkClock: () => observer.checkClock(),
+      ownSessions: () => [],
+      subscribe: (listener: (event: TimelineEvent) => void) =>
+        observer.subscribe(({ event }) => listener(event)),
+    },
+  };
+  const aliases = { of: hex64 };
+  const ends = new SessionEnds(source as never, sessionEndStore(log), wallMs);
+  const facts = new FactStore([sessionEnds], { source, aliases, sessionEnds: ends } as never, wallMs);
+  const applications = { clientOf: () => null, continueWith: () => {} };
+  const clients = new ClientRegistry({ log, aliases: aliases as never, applications, isOwn });
+  sessions.listen((lines) => {
+    for (const { session, address } of lines) clients.note(session, address);
+  });
+  noteMissed(sessions, stage, sessionStage);
+  const seen = new SeenChanges(log, () => false);
+  const owners = new EphemeralOwnerLookup({ lastStat: () => undefined } as never);
+  sessions.onDump((dumps) => owners.noteDumps(dumps));
+  population.onEnd = ({ path }) => {
+    if (path !== null && machine.isAwake)
+      seen.add('delete', path, wallMs(), owners.deleted(path, 0, wallMs()));
+  };
+  const stops = [
+    machine.every(1_000, () => ends.step()),
+    machine.every(1_000, () => void facts.readDue(pace)),
+    machine.every(WINDOW_MS, () => seen.flush()),
+  ];
+  const sources = {
+    ...{ log, clients, aliases, wallMs, nameOf: viewModel.nameOf, unlogged: () => seen.open },
+    ...{ actions: { between: async () => [], isCutSince: () => false }, newest: () => null },
+    replica: () => null,
+  };
+  return {
+    /** Returns the Sessions tab of Activity, and the fact from which Health reports expiries. */
+    async read() {
+      ends.step();
+      await facts.readDue('rest');
+      const query = { from: '0', to: String(Number.MAX_SAFE_INTEGER), kind: 'sessions' } as const;
+      const tab: ActivityPage = await readFeed(sources as never, query);
+      return { tab, signs: facts.latest(sessionEnds).value };
+    },
+    stop(how: 'stop' | 'crash'): void {
+      for (const stop of stops) stop();
+      facts.close();
+      population.onEnd = () => {};
+      if (how === 'crash') return;
+      ends.step();
+      seen.flush();
+    },
+  };
+}
