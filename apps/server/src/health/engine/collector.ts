@@ -85,6 +85,8 @@ export interface CollectorDeps {
   readonly backups?: Pick<BackupService, 'health'>;
   /** Whether other ensembles of this server are waiting to start. */
   readonly isServerStarting?: () => boolean;
+  /** Whether anything shows or sends the findings about ACLs, which cost a request for each znode. Default: yes. */
+  readonly needsAcls?: () => boolean;
   readonly aliases: SessionAliases;
   readonly audit: AuditLog;
   /** Folder of the audit log. */

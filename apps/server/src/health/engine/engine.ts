@@ -18,7 +18,8 @@ import { apiError } from '../../base/faults.ts';
 import { memoizedLast } from '../../base/memoized.ts';
 import type { StreamHub } from '../../stream/hub.ts';
 import { hasJustReturned, status } from '../facts/status.ts';
-import { CheckRunner, collectorsOf, type RuleResult, type RuleSetting } from './checks.ts';
+import { treeWalk } from '../facts/tree-walk.ts';
+import { CheckRunner, collectorsOf, type RuleResult, type RuleSetting, sendsAlerts } from './checks.ts';
 import type { CollectionPace, CollectorDeps } from './collector.ts';
 import { FactStore } from './fact-store.ts';
 import { figuresOf } from './figures.ts';
@@ -30,6 +31,8 @@ import { StepTimer } from './step-timer.ts';
 
 /** A request for the report counts as an open page for this long, ms. */
 const WATCHED_MS = 30_000;
+/** ACLs are read for this long after all findings were requested, ms. It outlasts the interval of a scrape. */
+const LISTED_MS = 600_000;
 /** "Check now" sends four-letter commands at most this often, and waits at most this long for its reads, ms. */
 const CHECK_NOW_MS = 10_000;
 
@@ -83,6 +86,8 @@ export class HealthEngine {
   #summary: HealthSummary | null = null;
   #view: HealthView;
   #watchedAtMs = Number.NEGATIVE_INFINITY;
+  #listedAtMs = Number.NEGATIVE_INFINITY;
+  #alertsOnAcls: boolean;
   #commandsAtMs = Number.NEGATIVE_INFINITY;
   #checking: Promise<unknown> | null = null;
   #isClosed = false;
@@ -90,7 +95,10 @@ export class HealthEngine {
   constructor(options: EngineOptions) {
     const { settings, deps, wallMs, checkUpMs = Number.POSITIVE_INFINITY } = options;
     this.#options = options;
-    this.#facts = new FactStore(collectorsOf(settings), deps, wallMs);
+    this.#alertsOnAcls = alertsOnAcls(settings);
+    const needsAcls = (): boolean =>
+      this.#alertsOnAcls || Number.isFinite(checkUpMs) || wallMs() - this.#listedAtMs < LISTED_MS;
+    this.#facts = new FactStore(collectorsOf(settings), { ...deps, needsAcls }, wallMs);
     this.#checks = new CheckRunner(settings, checkUpMs / 2);
     this.#areas = Object.fromEntries(
       settings.flatMap(({ rule: { id, area } }) => (area === null ? [] : [[id, area]])),
@@ -128,8 +136,25 @@ export class HealthEngine {
   /** Switches to the `watched` pace, starts the reads that are due, and returns the current results. */
   watch(): HealthView {
     this.#watchedAtMs = this.#options.wallMs();
+    this.#listedAtMs = this.#watchedAtMs;
     this.#step();
     return this.#withAges(this.#view);
+  }
+
+  /** Returns the current results for a reader that lists advice too. Unread ACLs are read, and pending meanwhile. */
+  list(): HealthView {
+    const [lastMs, nowMs] = [this.#listedAtMs, this.#options.wallMs()];
+    this.#listedAtMs = nowMs;
+    if (nowMs - lastMs >= LISTED_MS) this.#step();
+    return this.#view;
+  }
+
+  /** Like `list`, but waits for the ACLs as long as "Check now" does. */
+  async report(): Promise<HealthView> {
+    this.#listedAtMs = this.#options.wallMs();
+    if (this.#facts.peek(treeWalk).value?.hasAcls === false)
+      await Promise.race([this.#facts.readDue(this.#pace), delay(CHECK_NOW_MS, undefined, { ref: false })]);
+    return this.evaluate();
   }
 
   /** Runs the final evaluation of a check-up, without waiting any longer for rates or slow responses. */
@@ -172,6 +197,7 @@ export class HealthEngine {
 
   /** Applies new limits and alert delays to the same rules. */
   reconfigure(settings: readonly RuleSetting[]): void {
+    this.#alertsOnAcls = alertsOnAcls(settings);
     this.#checks.reconfigure(settings);
     this.evaluate();
   }
@@ -243,6 +269,7 @@ export class HealthEngine {
 
   #readAll(): Promise<unknown> {
     const atMs = this.#options.wallMs();
+    this.#listedAtMs = atMs;
     const sendsCommands = Math.abs(atMs - this.#commandsAtMs) >= CHECK_NOW_MS;
     if (sendsCommands) this.#commandsAtMs = atMs;
     const reads = sendsCommands
@@ -263,4 +290,8 @@ export class HealthEngine {
     this.#published = text;
     this.#options.hub.publish({ kind: 'health', health });
   }
+}
+
+function alertsOnAcls(settings: readonly RuleSetting[]): boolean {
+  return settings.some((each) => each.rule.id === 'open-acls' && sendsAlerts(each, each.rule.level));
 }

@@ -8,7 +8,7 @@ import type { FactLookup } from './rule-run.ts';
 export function figuresOf(latest: FactLookup): HealthFigures {
   const walk = latest(treeWalk).value;
   const znodesDayAgo = latest(znodeCount).value?.dayAgo ?? null;
-  if (walk === undefined) return { openZnodes: null, znodesDayAgo };
+  if (!walk?.hasAcls) return { openZnodes: null, znodesDayAgo };
   const isLowerBound = !walk.isWhole || walk.refused.length > 0;
   return {
     openZnodes: { count: openSubtreesOf(walk).total, isLowerBound, readAtMs: walk.atMs },

@@ -65,7 +65,8 @@ export const emptyTxns: Collector<EmptyTxns | null> = {
         const each = serving.reduce((sum, { connections }) => sum + (connections ?? 0), 0) / serving.length;
         if (perSecond <= ORDINARY_PER_CONNECTION * each * members.length) return { value: null };
         if (walked === null || round.nowMs - walked.atMs > WALK_AGAIN_MS) {
-          walker ??= treeWalk.open(deps, follow);
+          // Only its ACL shows whether the changes of a znode are reported.
+          walker ??= treeWalk.open({ ...deps, needsAcls: () => true }, follow);
           const visibility = indexDemandFor(round, deps.index) && (await visibilityOf(walker, round));
           walked = visibility && { atMs: round.nowMs, visibility };
         }

@@ -1,5 +1,6 @@
 // Health rules look for large znodes, open ACLs and leaked znodes, but reading a whole production tree would overload
-// the ensemble. This collector reads the stats and ACLs of a limited number of znodes, spread across the tree.
+// the ensemble. This collector reads the stats of a limited number of znodes, spread across the tree. It reads their
+// ACLs only while something needs them, because those reads cannot share requests.
 //
 // - The budget is the maximum number of znodes to visit. It is higher when the in-memory replica serves the reads.
 // - A family is the set of children of one znode. Only a sample of a very large family is visited.
@@ -39,7 +40,7 @@ const RECHECK_MS = DAY_MS;
 export interface ScannedNode {
   readonly path: string;
   readonly stat: Stat;
-  /** Null if Vivarium does not have permission to read the ACL. */
+  /** Null if Vivarium does not have permission to read the ACL, or the walk has no ACLs. */
   readonly acl: AclRead['acl'] | null;
 }
 
@@ -50,22 +51,32 @@ export interface TreeWalk {
   readonly isWhole: boolean;
   /** Paths whose ACL forbids listing them. */
   readonly refused: readonly string[];
+  readonly hasAcls: boolean;
   readonly atMs: number;
 }
+
+export const needsAcls: Collector<boolean> = {
+  name: 'ACLs',
+  cost: 'none',
+  open: (deps) => ({ everyMs: 0, read: () => ({ value: deps.needsAcls?.() ?? true }) }),
+};
 
 /** The stats and ACLs of the tree, within a budget. */
 export const treeWalk: Collector<TreeWalk> = {
   name: 'tree',
   cost: 'reads',
-  open({ index, recipes }) {
+  open({ index, recipes, needsAcls = () => true }) {
+    let readsAcls = false;
     const walk = index.view(async (tree) => {
-      const budget = index.readsFromMemory ? FROM_MEMORY : FROM_ENSEMBLE;
-      return { budget, ...(await walkWithin(tree, budget)) };
+      const [budget, hasAcls] = [index.readsFromMemory ? FROM_MEMORY : FROM_ENSEMBLE, readsAcls];
+      return { budget, hasAcls, ...(await walkWithin(tree, budget, hasAcls)) };
     });
     return {
       everyMs: { rest: 1_800_000, watched: 300_000, hurried: 60_000 },
+      isOutdated: () => needsAcls() && !readsAcls,
       async read(round) {
         const { nowMs: atMs, pace } = round;
+        readsAcls = needsAcls();
         const demand = indexDemandFor(round, index);
         if (demand === null) return BACKGROUND_OFF;
         // ACL changes trigger no watch event, so read every znode again when someone is viewing the findings.
@@ -73,13 +84,15 @@ export const treeWalk: Collector<TreeWalk> = {
         // Run the walk again, because the budget changes when the replica becomes available or is lost.
         walk.invalidate();
         const result = await walk.read({ ...demand, maxAgeMs });
-        return mapResult(result, ({ nodes, isWhole, refused, budget }): Reading<TreeWalk> => {
+        return mapResult(result, ({ nodes, isWhole, refused, budget, hasAcls }): Reading<TreeWalk> => {
+          // After a failed read, the result is that of an earlier walk.
+          readsAcls = hasAcls;
           // Without the children of the root, nothing was checked.
           if (refused.includes('/'))
             return { gaps: [{ code: 'private', reason: localizeCommon((t) => t.rootRefused) }] };
           for (const { path, stat } of nodes) recipes.noteSize(path, stat.dataLength);
           const coverage = localizeCommon((t) => t.walked(nodes.length, isWhole, budget));
-          return { value: { nodes, isWhole, refused, atMs }, coverage };
+          return { value: { nodes, isWhole, refused, hasAcls, atMs }, coverage };
         });
       },
     };
@@ -96,12 +109,13 @@ interface Candidate {
 async function walkWithin(
   tree: TreeReader,
   budget: number,
+  hasAcls: boolean,
 ): Promise<Pick<TreeWalk, 'nodes' | 'isWhole' | 'refused'>> {
   const nodes: ScannedNode[] = [];
   const refused: string[] = [];
   let isWhole = true;
   const visit = async ({ path, rank }: Candidate): Promise<Candidate[]> => {
-    const read = orNull(await tree.acl(path));
+    const read = hasAcls ? orNull(await tree.acl(path)) : null;
     const stat = read?.stat ?? orNull(await tree.stat(path));
     if (stat !== null) nodes.push({ path, stat, acl: read?.acl ?? null });
     if (stat?.numChildren === 0) return [];

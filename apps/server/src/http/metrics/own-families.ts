@@ -43,7 +43,7 @@ export function startupFamily(current: (typeof STARTUP_STATES)[number]): Family 
 }
 
 export interface MetricsDeps {
-  readonly health: Pick<HealthEngine, 'view'>;
+  readonly health: Pick<HealthEngine, 'list'>;
   readonly backups?: Pick<BackupService, 'lastVerifiedAtMs' | 'health'>;
   readonly eventLoopDelay: EventLoopDelay;
   readonly hub: StreamHub;
@@ -84,7 +84,7 @@ export function dashboardFamilies({
     },
     ...requests.families(),
     ...ensembleFamilies(viewModel.view(), viewModel.elections),
-    ...healthFamilies(health.view, hasQuorum(viewModel.current.verdict) !== null),
+    ...healthFamilies(health.list(), hasQuorum(viewModel.current.verdict) !== null),
     ...(backups === undefined ? [] : backupFamilies(backups)),
   ];
 }

@@ -15,8 +15,8 @@ interface HealthRouteDeps {
 export const healthRoutes = ({ health, connection }: HealthRouteDeps): Routes =>
   implementRoutes('health', {
     'GET /api/health': () => health.watch(),
-    'GET /api/health/report': ({ query: { format, language = 'en' } }, reply) =>
-      sendReport(reply, reportOf(health.view, connection(), language), format, language),
+    'GET /api/health/report': async ({ query: { format, language = 'en' } }, reply) =>
+      sendReport(reply, reportOf(await health.report(), connection(), language), format, language),
     'GET /api/health/membership': ({ query: { id, at = null, replaces } }) => {
       health.watch();
       const goal = { server: Number(id), leaves: at === null || replaces !== undefined, joinsAt: at };

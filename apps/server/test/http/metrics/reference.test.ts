@@ -65,7 +65,7 @@ async function getAllFamilies(): Promise<Family[]> {
   const deps = {
     viewModel,
     requests,
-    health: { view: { verdict: {}, findings, passed: [], unchecked: [] } },
+    health: { list: () => ({ verdict: {}, findings, passed: [], unchecked: [] }) },
     backups: { lastVerifiedAtMs: 0, health: { transactions: { copiedAtMs: 0 } } },
     eventLoopDelay: { maxMs: 0 },
     hub: { size: 0, seq: 0 },

@@ -1,13 +1,15 @@
 import { memoized } from '../../../base/memoized.ts';
+import { localizeCommon } from '../../engine/localize.ts';
 import { defineRule, type FindingDraft } from '../../engine/rule.ts';
 import { aboutZnode } from '../../engine/subjects.ts';
 import { isDemoOn } from '../../facts/demo.ts';
 import { openSubtreesOf } from '../../facts/open-subtrees.ts';
-import { type TreeWalk, treeWalk } from '../../facts/tree-walk.ts';
+import { needsAcls, type TreeWalk, treeWalk } from '../../facts/tree-walk.ts';
 import { shellLine } from '../shell-line.ts';
 import { localize } from './localize.ts';
 
 const SHOWN_MAX = 5;
+const AWAITED = { code: 'pending', reason: localizeCommon((t) => t.pending('ACL')), isPending: true };
 
 export const openAcls = defineRule({
   id: 'open-acls',
@@ -15,10 +17,11 @@ export const openAcls = defineRule({
   level: 'advice',
   title: localize((t) => t.openAcls.title),
   when: '`world:anyone` has more than read permission, except in the demo; one finding for each of the five largest affected subtrees',
-  needs: { treeWalk, isDemoOn },
-  check({ treeWalk: walk, isDemoOn }) {
+  needs: { treeWalk, isDemoOn, needsAcls },
+  check({ treeWalk: walk, isDemoOn, needsAcls }) {
     // The demo's clients do not log in, so following the advice would stop them.
     if (isDemoOn) return { isUnused: true };
+    if (!walk.hasAcls) return needsAcls ? { gaps: [AWAITED] } : { isUnused: true };
     return { findings: findOpen(walk), summary: localize((t) => t.checked(walk.nodes.length)) };
   },
 });
