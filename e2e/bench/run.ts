@@ -14,6 +14,7 @@ import { measureReading } from './reading/run.ts';
 import { measureSimulation } from './simulation-cell.ts';
 import { measureChildren, measureNodes, measureSessions, measureStart, type Sizes } from './special-cells.ts';
 import { type Subjects, startSubject } from './subject.ts';
+import { measureTasks } from './tasks/run.ts';
 import { measureWatching } from './watching/run.ts';
 
 const HELP = `Measures Apache ZooKeeper 3.8.0 and ours in turn, in one run.
@@ -28,11 +29,13 @@ const HELP = `Measures Apache ZooKeeper 3.8.0 and ours in turn, in one run.
   deploy         instead: "vivarium import" against Solr's "zk upconfig" and a zkCli.sh script (cells: 10-files, 10000-files)
   reading        instead: reading a whole tree of Apache 3.9.6 and 3.4.14, against a bare reader; 3 repetitions, quick 1
                  (cells: search, backup, link, guest, growth, old)
+  tasks          instead: reading, writing, searching, exporting, backing up, importing and comparing, beside a bare client
+                 (cells: small, large, heavy; for one way add -api or -commands)
   watching       instead: what watching four large applications costs Apache 3.9.6 and 3.4.14, without the tap
                  (cells: first, rest, outage, old, dump; for one tree add -solr, -kafka, -clickhouse or -dubbo;
                  guest: the requests and CPU time of a dashboard with only Tree open, and then with no page)
   --against DIR  with watching: a built checkout of release cb1d5ac6 for rest, or of 5235e52e for guest;
-                 with far, fleet, opening, status, subtree or delete: any built checkout; with bulk, visit, latency, overview or clone: one of release b4e69059
+                 with tasks, far, fleet, opening, status, subtree or delete: any built checkout; with bulk, visit, latency, overview or clone: one of release b4e69059
   --cells TEXT   only cells whose name contains this; may be given more than once
                  (special ones: sessions, children, nodes, start, failover, hand-over, simulator)
   --members N    1 (default) or 3: servers of each kind, clients spread over them; with 3 also failover and hand-over
@@ -73,6 +76,11 @@ async function main(): Promise<number> {
     const isReached = await measureBulk({ znodes, repetitions, cells: names, against: values.against });
     removeWorkDirectories();
     return isReached ? 0 : 1;
+  }
+  if (positionals.includes('tasks')) {
+    await measureTasks({ share: values.quick ? 0.1 : 1, repetitions, wanted, against: values.against });
+    removeWorkDirectories();
+    return 0;
   }
   if (positionals.includes('watching') || positionals.includes('deploy')) {
     const isReached = positionals.includes('deploy')

@@ -22,8 +22,17 @@ export interface SnapshotFacts {
   readonly children: readonly { readonly name: string; readonly ctimeMs: number }[];
 }
 
+/** Takes every znode as a member's tree does, but keeps no value. The reader still checks their length and checksum. */
+class TreeWithoutValues extends DataTree {
+  override loadNode(
+    ...[path, end, , ...rest]: Parameters<DataTree['loadNode']>
+  ): ReturnType<DataTree['loadNode']> {
+    return super.loadNode(path, end, null, ...rest);
+  }
+}
+
 /**
- * Loads a snapshot in full as a starting member would, in slices that leave the event loop free.
+ * Loads a snapshot as a starting member would, in slices that leave the event loop free.
  * @param file its path, or its name and content
  * @throws SnapshotError, errors of the file system
  */
@@ -31,7 +40,7 @@ export async function inspectSnapshot(
   file: string | { readonly name: string; readonly chunks: AsyncIterable<Uint8Array> },
   parent: string,
 ): Promise<SnapshotFacts> {
-  const tree = new DataTree(randomInt(2 ** 31));
+  const tree = new TreeWithoutValues(randomInt(2 ** 31));
   const reader = new SnapshotReader(tree);
   const visit = (chunk: Uint8Array): void => void reader.push(chunk);
   await (typeof file === 'string' ? readUnpacked(file, visit) : unpackChunks(file.chunks, visit, file.name));

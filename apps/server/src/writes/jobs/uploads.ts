@@ -19,6 +19,8 @@ import type { ChosenDeletes } from './job-spec.ts';
 const RETAINED_UPLOADS_MAX = 20;
 /** Maximum number of problems reported in the upload response; the import plan lists all of them. */
 const FINDINGS_REPORTED = 20;
+/** A chunk of nodes ends once their lines are this long. */
+const CHUNK_CHARS = 2_097_152;
 const ID = /^[a-z0-9-]{1,40}$/;
 /** Ends the id of an upload that has `maskedPaths`. A restart loses those, so it deletes the upload too. */
 const MASKED = '-masked';
@@ -121,6 +123,7 @@ export class UploadStore {
   /** Returns the nodes of an upload in chunks, parents first, and the entries that could not be read. */
   async *nodes(id: string, chunk: number): AsyncGenerator<UploadLine[]> {
     let lines: UploadLine[] = [];
+    let chars = 0;
     let isHead = true;
     for await (const { bytes } of readOn(this.#path(id))) {
       for (const line of bytes.toString('utf8').split('\n')) {
@@ -129,9 +132,10 @@ export class UploadStore {
           continue;
         }
         lines.push(uploadLineOf(line));
-        if (lines.length < chunk) continue;
+        chars += line.length;
+        if (lines.length < chunk && chars < CHUNK_CHARS) continue;
         yield lines;
-        lines = [];
+        [lines, chars] = [[], 0];
       }
     }
     if (lines.length > 0) yield lines;

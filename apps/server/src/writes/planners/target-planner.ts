@@ -17,6 +17,8 @@ import { limitOfPath, TOO_LARGE_DATA } from '../znodes/write-limits.ts';
 import { planCounters } from './counter-steps.ts';
 
 const IN_FLIGHT = 128;
+/** A batch ends once its new values, and the present ones that it is expected to read, are this large. */
+const BATCH_BYTES = 4_194_304;
 
 export interface TargetOptions {
   /** Reads a znode of the target. */
@@ -71,6 +73,8 @@ export class TargetPlanner {
   readonly #parents = new Map<string, Parent>();
   readonly #counters = new SequenceCounters();
   #hasBegun = false;
+  /** Average size of the present values in the last batch. */
+  #presentBytes = 0;
 
   constructor(draft: PlanDraft, options: TargetOptions) {
     this.#draft = draft;
@@ -84,7 +88,18 @@ export class TargetPlanner {
       for (let up = parentOrNull(given[0].path); up !== null; up = parentOrNull(up))
         ancestors.unshift(missingParent(up));
     this.#hasBegun ||= given.length > 0;
-    const nodes = [...ancestors, ...given];
+    let [batch, bytes] = [ancestors, 0];
+    for (const node of given) {
+      batch.push(node);
+      bytes += (node.data?.length ?? 0) + this.#presentBytes;
+      if (bytes < BATCH_BYTES) continue;
+      await this.#addBatch(batch);
+      [batch, bytes] = [[], 0];
+    }
+    await this.#addBatch(batch);
+  }
+
+  async #addBatch(nodes: readonly WantedNode[]): Promise<void> {
     // Nothing exists below a missing znode, also if that is among these.
     const missing = new Set<string>();
     for (const { path } of nodes) {
@@ -97,6 +112,10 @@ export class TargetPlanner {
     await inParallel(possible, IN_FLIGHT, async (node) =>
       currentNodes.set(node, await this.#options.read(node.path)),
     );
+    const sizes = [...currentNodes.values()].map((each) =>
+      each === 'NOAUTH' ? 0 : (each?.data?.length ?? 0),
+    );
+    if (sizes.length > 0) this.#presentBytes = sizes.reduce((sum, size) => sum + size) / sizes.length;
     for (const node of nodes) {
       if (node.isImplied && this.#parents.has(node.path)) continue;
       const current = currentNodes.get(node) ?? null;

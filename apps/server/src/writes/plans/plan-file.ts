@@ -15,6 +15,7 @@ const STEPS_FILE = 'steps.jsonl';
 /** Most bytes that the steps of ended jobs may use together. */
 const RETAINED_BYTES_MAX = 536_870_912;
 const READ_BYTES = 524_288;
+const WRITE_CHARS = 524_288;
 
 const summary = Type.Object({
   counts: Type.Array(Type.Tuple([Type.String(), Type.Integer()])),
@@ -50,9 +51,15 @@ export class PlanWriter {
   }
 
   async append(steps: readonly PlannedStep[]): Promise<void> {
-    const bytes = Buffer.from(steps.map((step) => `${JSON.stringify(step)}\n`).join(''));
-    this.#hash.update(bytes);
-    await this.#file.appendFile(bytes);
+    let text = '';
+    for (const [index, step] of steps.entries()) {
+      text += `${JSON.stringify(step)}\n`;
+      if (text.length < WRITE_CHARS && index < steps.length - 1) continue;
+      const bytes = Buffer.from(text);
+      text = '';
+      this.#hash.update(bytes);
+      await this.#file.appendFile(bytes);
+    }
   }
 
   async complete(facts: Omit<PlanSummary, 'sha256'>): Promise<StoredPlan> {
