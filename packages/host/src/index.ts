@@ -33,6 +33,7 @@ export { inspectSnapshot, type SnapshotFacts } from './storage/inspect-snapshot.
 export { printLog, printSnapshot } from './storage/print-files.ts';
 export { readUnpacked } from './storage/read-file.ts';
 export { recoverDirectory } from './storage/recover-directory.ts';
+export { SpooledTree } from './storage/spooled-tree.ts';
 export { TreeBuilder } from './storage/tree-builder.ts';
 export { snapshotChunks } from './storage/write-tree.ts';
 

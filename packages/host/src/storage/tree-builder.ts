@@ -15,11 +15,12 @@ const SESSION_TIMEOUT_MS = 30_000;
 /** Builds a tree from znodes that keep their Stat, as loading a snapshot does. */
 export class TreeBuilder {
   /** The znodes as they were added; `finish` makes them fit for a server. */
-  readonly tree = new DataTree(randomInt(2 ** 31));
+  readonly tree: DataTree;
   private readonly stat = new ByteWriter();
   private lastAclId = 0;
 
-  constructor() {
+  constructor(tree = new DataTree(randomInt(2 ** 31))) {
+    this.tree = tree;
     this.tree.startLoad();
   }
 

@@ -19,6 +19,8 @@ export interface CaptureRun {
   /** A session that has just called `sync`. */
   readonly client: ZooKeeper;
   readonly signal: AbortSignal;
+  /** A folder for temporary files, which the source must delete before `read` ends. */
+  readonly dir: string;
   readonly wallMs: () => number;
   /** Receives the number of bytes that were read so far. */
   readonly onBytes: (bytes: number) => void;

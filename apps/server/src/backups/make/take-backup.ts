@@ -118,7 +118,10 @@ async function fromBest(deps: BackupDeps, run: BackupRun, client: ZooKeeper, dra
     try {
       const onBytes = (read: number) => report('reading', read);
       const write = (capture: Capture) => writeAndVerify(deps, draft, capture, signal, report);
-      return { source, ...(await read({ client, signal, wallMs: deps.wallMs, onBytes }, write)) };
+      return {
+        source,
+        ...(await read({ client, signal, dir: draft.dir, wallMs: deps.wallMs, onBytes }, write)),
+      };
     } catch (error) {
       if (!(error instanceof SourceError) || signal.aborted) throw error;
       reasons.set(source, error.reason);

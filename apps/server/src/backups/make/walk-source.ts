@@ -1,13 +1,14 @@
+import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { SourceError } from '@vivarium/backups';
 import { storedCounterOf } from '@vivarium/base';
 import { type Visit, type WalkOptions, walk, type ZooKeeperError } from '@vivarium/client';
-import { snapshotChunks, TreeBuilder } from '@vivarium/host';
+import { SpooledTree, snapshotChunks, TreeBuilder } from '@vivarium/host';
 import { type Acl, joinPath, type StatPersisted, ZERO_ZXID, type Zxid } from '@vivarium/jute';
 import { isTransient } from '../../base/faults.ts';
 import { clientTree, isKeeperTop } from '../../tree/client-tree.ts';
 import { bulkReader, orNull, type TreeReader, valueBytes } from '../../tree/tree-reader.ts';
-import type { CaptureSource } from './capture.ts';
+import type { Capture, CaptureRun, CaptureSource } from './capture.ts';
 
 const TRIES = 5;
 const RETRY_MS = 1_000;
@@ -33,37 +34,50 @@ export function walkSource(chroot: string): CaptureSource {
   return {
     name: 'walk',
     availability: () => ({ isUsable: true, note: null }),
-    async read({ client, signal, wallMs, onBytes }, write) {
-      const [zxid, atMs] = [client.lastZxid as Zxid, wallMs()];
-      const tree = bulkReader(
-        clientTree(() => client),
-        { signal, prefersFollower: true },
-      );
-      const built = new TreeBuilder();
-      const addEmpty = (path: string) => built.has(path) || built.add(path, new Uint8Array(), OPEN, NO_STAT);
-      const names = chroot.split('/');
-      for (let depth = 1; depth < names.length; depth += 1) addEmpty(names.slice(0, depth).join('/') || '/');
-      const unread = { count: 0, paths: [] as string[] };
-      let bytes = 0;
-      const options: WalkOptions = {
-        attempt: (round, path) => withRetry(path, signal, round),
-        sizeOf: (path) => valueBytes(tree, path),
-      };
-      for await (const { found } of walk(['/'], (path) => readNode(tree, path), options)) {
-        signal.throwIfAborted();
-        for (const { path, data, acl, stat, isWhole } of found) {
-          built.add(path === '/' ? chroot || '/' : chroot + path, data, acl, stat);
-          bytes += path.length + (data?.length ?? 0);
-          if (!isWhole && unread.count++ < UNREAD_LISTED) unread.paths.push(path);
-        }
-        onBytes(bytes);
+    async read(run, write) {
+      const spooled = new SpooledTree(join(run.dir, 'values.tmp'));
+      try {
+        return await write(await capture(run, chroot, spooled));
+      } finally {
+        spooled.close();
       }
-      if (!built.has(chroot || '/')) throw new SourceError((t) => t.walkBroke(chroot, 'NONODE'));
-      // ZooKeeper needs these, and Keeper or a chroot has none.
-      for (const path of ['/zookeeper', '/zookeeper/quota']) addEmpty(path);
-      return write({ zxid, atMs, unread, chunks: snapshotChunks(built.finish(zxid)), isExact: () => false });
     },
   };
+}
+
+async function capture(
+  { client, signal, wallMs, onBytes }: CaptureRun,
+  chroot: string,
+  spooled: SpooledTree,
+): Promise<Capture> {
+  const [zxid, atMs] = [client.lastZxid as Zxid, wallMs()];
+  const tree = bulkReader(
+    clientTree(() => client),
+    { signal, prefersFollower: true },
+  );
+  const built = new TreeBuilder(spooled);
+  const addEmpty = (path: string) => built.has(path) || built.add(path, new Uint8Array(), OPEN, NO_STAT);
+  const names = chroot.split('/');
+  for (let depth = 1; depth < names.length; depth += 1) addEmpty(names.slice(0, depth).join('/') || '/');
+  const unread = { count: 0, paths: [] as string[] };
+  let bytes = 0;
+  const options: WalkOptions = {
+    attempt: (round, path) => withRetry(path, signal, round),
+    sizeOf: (path) => valueBytes(tree, path),
+  };
+  for await (const { found } of walk(['/'], (path) => readNode(tree, path), options)) {
+    signal.throwIfAborted();
+    for (const { path, data, acl, stat, isWhole } of found) {
+      built.add(path === '/' ? chroot || '/' : chroot + path, data, acl, stat);
+      bytes += path.length + (data?.length ?? 0);
+      if (!isWhole && unread.count++ < UNREAD_LISTED) unread.paths.push(path);
+    }
+    onBytes(bytes);
+  }
+  if (!built.has(chroot || '/')) throw new SourceError((t) => t.walkBroke(chroot, 'NONODE'));
+  // ZooKeeper needs these, and Keeper or a chroot has none.
+  for (const path of ['/zookeeper', '/zookeeper/quota']) addEmpty(path);
+  return { zxid, atMs, unread, chunks: snapshotChunks(built.finish(zxid)), isExact: () => false };
 }
 
 /** Returns null for a znode that was deleted meanwhile, and for Keeper's own. */

@@ -41,6 +41,8 @@ export async function syntaxWarningOf(
   const oldText = old === null ? '' : editableText(old);
   const text = editableText(openValue(after as Bytes));
   if (oldText === null || text === null) return [];
+  // The key of a setting can end in `.xml` too, and then its value only names such a file.
+  if (language === 'xml' && !`${oldText}${text}`.includes('<')) return [];
   const isSlow = language === 'yaml' || language === 'xml';
   if (isSlow && Math.max(text.length, oldText.length) > PARSED_CHARS_MAX) return [];
   const check = await checkOf(language);

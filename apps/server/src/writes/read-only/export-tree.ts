@@ -3,26 +3,24 @@ import { open } from 'node:fs/promises';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import {
+  type AclView,
   type ExportTail,
   isMaskedAcl,
   maskDigests,
   type TextExportedNode,
   type TextExportHead,
 } from '@vivarium/contract';
-import type { Stat } from '@vivarium/jute';
 import type { MaskPredicate } from '../../tree/masked-tree.ts';
-import type { NodeKind } from '../../tree/node-kind.ts';
 import { statViewOf } from '../../tree/stat-view.ts';
 import { exportFileOf } from '../jobs/export-file.ts';
 import type { Job } from '../jobs/job.ts';
 import type { ReadJobContext } from '../jobs/job-context.ts';
 import type { SubtreeNode } from '../jobs/read-subtree.ts';
-import { aclText, dataField } from '../transfer/node-line.ts';
+import { aclText } from '../transfer/node-line.ts';
+import { ExportWriter } from './export-writer.ts';
 import { exportedNodes, isSelection } from './exported-nodes.ts';
 
 const MISSED_MAX = 10_000;
-
-type ExportLine = TextExportHead | TextExportedNode | ExportTail;
 
 /**
  * Writes a subtree as JSON lines. If the job is cancelled or fails, the partial file remains, without the final `end`
@@ -39,44 +37,37 @@ export async function exportTree(job: Job<'export'>, context: ReadJobContext): P
   };
   const chunks = await exportedNodes(job, context, (path) => miss(path, 'PROTECTED'));
   const file = await open(join(context.jobs.folder(job.id), exportFileOf(job.spec)), 'w', 0o600);
-  let written = 0;
-  const write = async (lines: readonly ExportLine[]): Promise<void> => {
-    const text = lines.map((line) => `${JSON.stringify(line)}\n`).join('');
-    await file.appendFile(text);
-    written += Buffer.byteLength(text);
-    job.file(written);
+  const writer = new ExportWriter(file);
+  const flush = async (): Promise<void> => {
+    await writer.flush();
+    job.file(writer.written);
   };
   try {
-    const { connection } = context;
-    await write([
-      { format: 'vivarium-znodes', version: 2, root, connection: connection(), atMs: context.wallMs() },
-    ]);
+    const [connection, atMs] = [context.connection(), context.wallMs()];
+    writer.line({ format: 'vivarium-znodes', version: 2, root, connection, atMs } satisfies TextExportHead);
+    await flush();
     for await (const chunk of chunks) {
-      const nodes: ExportLine[] = [];
       for (const read of chunk) {
         const node = withShownAcl(job, context, read);
         const isHidden = context.isMasked(job.author, node.path);
-        const line = isHidden ? null : textLineOf(node, context);
-        if (line !== null) nodes.push(line);
-        else {
+        if (isHidden || node.data === undefined || node.acl === undefined) {
           miss(node.path, isHidden ? 'MASKED' : (node.fault ?? 'NOAUTH'));
           job.endsPartly();
+        } else {
+          writer.node(node.path, node.data, fieldsOf(node, node.acl, context));
+          job.add('nodes');
         }
+        job.add('bytes', node.stat.dataLength);
+        if (writer.isFull) await flush();
       }
-      await write(nodes);
-      job.add('nodes', nodes.length);
-      job.add(
-        'bytes',
-        chunk.reduce((sum, { stat }) => sum + stat.dataLength, 0),
-      );
       job.advance(chunk.length);
     }
     job.expect(job.counted('nodes'));
     const tail: ExportTail = { end: true, nodes: job.counted('nodes'), missed };
     if (isSelection(job.spec.body)) tail.isPartial = true;
-    await write([tail]);
+    writer.line(tail);
   } finally {
-    await file.close();
+    await flush().finally(() => file.close());
   }
 }
 
@@ -108,29 +99,19 @@ export async function containsMasked(file: string, isMasked: MaskPredicate): Pro
   }
 }
 
-function textLineOf(
-  { path, data, acl, stat, made }: SubtreeNode,
-  context: ReadJobContext,
-): TextExportedNode | null {
-  if (data === undefined || acl === undefined) return null;
-  const { kind, ttlMs, isKnown } = made;
-  const owner = ownerOf(stat, kind, context);
-  return {
-    path,
-    ...dataField(data),
-    acl: acl.map(aclText),
-    ...(isKnown ? { kind } : {}),
-    ...(ttlMs === null ? {} : { ttlMs }),
-    ...owner,
-    stat: { ...statViewOf(stat), ...owner },
-  };
-}
-
-/** Returns an ephemeral node's owner as an alias, not the session id, because anybody may read the export later. */
-function ownerOf(
-  stat: Stat,
-  kind: NodeKind['kind'],
+/** Returns the fields of a line that follow its path and value. JSON leaves out those that are undefined. */
+function fieldsOf(
+  { stat, made: { kind, ttlMs, isKnown } }: SubtreeNode,
+  acl: readonly AclView[],
   { aliasOf }: ReadJobContext,
-): { ephemeralOwner?: string } {
-  return kind === 'ephemeral' ? { ephemeralOwner: aliasOf(stat.ephemeralOwner) } : {};
+): { readonly [Name in keyof TextExportedNode]?: TextExportedNode[Name] | undefined } {
+  // The owner is an alias, not the session id, because anybody may read the export later.
+  const ephemeralOwner = kind === 'ephemeral' ? aliasOf(stat.ephemeralOwner) : undefined;
+  return {
+    acl: acl.map(aclText),
+    kind: isKnown ? kind : undefined,
+    ttlMs: ttlMs ?? undefined,
+    ephemeralOwner,
+    stat: ephemeralOwner === undefined ? statViewOf(stat) : { ...statViewOf(stat), ephemeralOwner },
+  };
 }

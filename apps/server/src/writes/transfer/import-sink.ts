@@ -77,7 +77,7 @@ export class ImportSink implements Findings {
   readonly #unknown = new Set<string>();
   readonly #scratch: FileHandle;
   readonly requestBytesMax: number;
-  #pending: string[] = [];
+  #pending: Buffer[] = [];
   #at = 0;
   #flushedAt = 0;
 
@@ -110,10 +110,10 @@ export class ImportSink implements Findings {
       ttlMs: ttlMs ?? undefined,
       counter: node.counter || undefined,
     };
-    const text = JSON.stringify(fields);
-    const length = Buffer.byteLength(text);
+    const bytes = Buffer.from(JSON.stringify(fields));
+    const { length } = bytes;
     this.slices.set(path, { path, line, at: this.#at, length });
-    this.#pending.push(text);
+    this.#pending.push(bytes);
     this.#at += length;
     if (this.#at - this.#flushedAt > PENDING_BYTES_MAX) this.flush();
     return true;
@@ -154,7 +154,7 @@ export class ImportSink implements Findings {
 
   /** Appends the buffered nodes to the scratch file. */
   flush(): void {
-    appendFileSync(this.#scratch.fd, this.#pending.join(''));
+    appendFileSync(this.#scratch.fd, Buffer.concat(this.#pending));
     this.#pending = [];
     this.#flushedAt = this.#at;
   }

@@ -9,6 +9,8 @@ const PERMISSIONS: Readonly<Record<string, number>> = { r: 1, w: 2, c: 4, d: 8, 
 // biome-ignore lint/suspicious/noControlCharactersInRegex: the pattern searches for them.
 const CONTROLS = /[\0-\x08\x0b\x0c\x0e-\x1f\x7f]/;
 
+export const isControl = (char: string): boolean => CONTROLS.test(char);
+
 /** Returns the data field of an export line: `text` if possible, so that people can read and diff it, else `base64`. */
 export function dataField(data: Uint8Array | null): Pick<TextExportedNode, 'text' | 'base64'> {
   if (data === null) return {};

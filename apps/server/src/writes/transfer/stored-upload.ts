@@ -13,7 +13,8 @@ export async function checkedHead(path: string): Promise<UploadHead | null> {
   let head: UploadHead | null = null;
   let nodes = 0;
   for await (const { from, bytes } of readOn(path)) {
-    const lines = bytes.toString('utf8').split('\n');
+    // Only the head needs its text. The other lines have the same structure in Latin-1, which decodes much faster.
+    const lines = bytes.toString(from === 0 ? 'utf8' : 'latin1').split('\n');
     if (from === 0) head = headOf(path, lines.shift() ?? '');
     if (head === null) return null;
     if (lines.pop() !== '') throw reportProblem(path, 'cut').refusal;

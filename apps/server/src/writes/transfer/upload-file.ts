@@ -179,23 +179,28 @@ async function writeAll(intake: ImportSink, scratch: FileHandle, to: string): Pr
   };
   const file = await open(to, 'w', 0o600);
   try {
-    let text = [head, ...intake.failures.map((failure) => ({ failure }))].map(lineOf).join('');
+    await file.appendFile([head, ...intake.failures.map((failure) => ({ failure }))].map(lineOf).join(''));
+    // It holds one character for each byte, so that the lines are copied without being decoded.
+    let text = '';
     const slicesOf = new SliceReader(scratch);
     for (const { path, slice, hasChildren } of inOrder(slices, intake.folders, root, intake.size)) {
-      const fields = slice === null ? lineOf({ path, implied: true }).trimEnd() : await slicesOf.read(slice);
+      const fields =
+        slice === null
+          ? Buffer.from(JSON.stringify({ path, implied: true })).toString('latin1')
+          : await slicesOf.read(slice);
       text += `${hasChildren ? `${fields.slice(0, -1)},"parent":true}` : fields}\n`;
       if (text.length < PIECE_BYTES) continue;
-      await file.appendFile(text);
+      await file.appendFile(text, 'latin1');
       text = '';
     }
-    await file.appendFile(text);
+    await file.appendFile(text, 'latin1');
   } finally {
     await file.close();
   }
   return head;
 }
 
-/** Reads byte ranges of the temporary file. It reads ahead into a buffer, because most ranges are adjacent. */
+/** Reads byte ranges of the temporary file, as Latin-1. It reads ahead into a buffer, because most ranges are adjacent. */
 class SliceReader {
   readonly #file: FileHandle;
   #window: Buffer = Buffer.alloc(0);
@@ -212,7 +217,7 @@ class SliceReader {
       this.#window = buffer.subarray(0, bytesRead);
       this.#at = at;
     }
-    return this.#window.toString('utf8', at - this.#at, at - this.#at + length);
+    return this.#window.toString('latin1', at - this.#at, at - this.#at + length);
   }
 }
 
