@@ -297,7 +297,7 @@ it('keeps the address with the port if another source names only the host', asyn
 describe('the log of events', () => {
   it('keeps important events when there are very many clients', async () => {
     const { log, clients } = await opened();
-    log.add({ kind: 'notice', facts: { what: 'quorumLost' } }, 3 * DAY_MS);
+    log.add({ kind: 'notice', facts: { what: 'clockSetBack', byMs: 9_000 } }, 3 * DAY_MS);
     for (let id = 1; id <= 140_000; id++) clients.note(BigInt(id), `10.0.0.1:${id}`);
     await log.close();
     const again = await opened();
@@ -309,14 +309,14 @@ describe('the log of events', () => {
   it('survives a restart, a damaged line and lines of a later version', async () => {
     const first = await opened();
     first.clients.note(5n, '10.0.0.5:1');
-    first.log.add({ kind: 'notice', facts: { what: 'quorumLost' } }, DAY_MS);
+    first.log.add({ kind: 'notice', facts: { what: 'clockSetBack', byMs: 9_000 } }, DAY_MS);
     await first.log.close();
     await appendFile(
       join(directory, 'events.jsonl'),
       `{"v":3,"atMs":${DAY_MS},"kind":"notice"}\n{"v":1,"atMs":`,
     );
     const second = await opened();
-    second.log.add({ kind: 'notice', facts: { what: 'quorumLost' } }, 2 * DAY_MS);
+    second.log.add({ kind: 'notice', facts: { what: 'clockSetBack', byMs: 9_000 } }, 2 * DAY_MS);
     await second.log.close();
     const third = await opened();
     expect(third.log.events.filter(({ kind }) => kind === 'notice')).toHaveLength(2);
