@@ -5,9 +5,14 @@ import { expect, test } from './vivarium.ts';
 
 const press = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).click();
 const childrenOf = async (zk: ZooKeeper, path: string) => (await zk.getChildren(path)).children.sort();
-const valueAt = async (zk: ZooKeeper, path: string) => Buffer.from((await zk.getData(path)).data ?? []).toString();
+const valueAt = async (zk: ZooKeeper, path: string) =>
+  Buffer.from((await zk.getData(path)).data ?? []).toString();
 
-test('Compare promotes filtered rows, a deletion and a single line @ci', async ({ page, vivarium, other }) => {
+test('Compare promotes filtered rows, a deletion and a single line @ci', async ({
+  page,
+  vivarium,
+  other,
+}) => {
   const nodes = {
     '/staging': '',
     '/staging/db': 'host=db-stg\npool=25\n',
@@ -32,7 +37,6 @@ test('Compare promotes filtered rows, a deletion and a single line @ci', async (
   await expect(page.getByTestId('difference')).toContainText('+ pool=25');
   await press(page, 'Take line pool=25');
   await expectClean(page);
-  //SHOT compare
   await page.locator('#save-all').click();
   await page.getByRole('dialog').getByRole('button', { name: /^Save/ }).click();
   await expect.poll(() => valueAt(other, '/production/db')).toBe('host=db-prod\npool=25\n');
@@ -42,10 +46,17 @@ test('Compare promotes filtered rows, a deletion and a single line @ci', async (
   await press(page, 'Apply and delete 1 znode');
   await expect(rows).toHaveText([/^db/]);
   expect(await childrenOf(other, '/production')).toEqual(['db', 'rps', 'secrets']);
-  expect([await valueAt(other, '/production/rps'), await valueAt(other, '/production/secrets')]).toEqual(['900', 'real']);
+  expect([await valueAt(other, '/production/rps'), await valueAt(other, '/production/secrets')]).toEqual([
+    '900',
+    'real',
+  ]);
 });
 
-test('a restore lists newer znodes deselected, and deletes only the selected one @ci', async ({ page, vivarium, other }) => {
+test('a restore lists newer znodes deselected, and deletes only the selected one @ci', async ({
+  page,
+  vivarium,
+  other,
+}) => {
   await other.create('/pay', 'good');
   await vivarium.open(page, '/c/local/backups');
   await press(page, 'Back up now');
@@ -60,7 +71,6 @@ test('a restore lists newer znodes deselected, and deletes only the selected one
   await expect(page.getByRole('button', { name: 'Restore 1 znode' })).toBeEnabled();
   await expect(flag).not.toBeChecked();
   await flag.check();
-  //SHOT restore
   await press(page, 'Restore 1 and delete 1');
   await expect.poll(() => childrenOf(other, '/pay')).toEqual(['note']);
   expect(await valueAt(other, '/pay')).toBe('good');
@@ -86,7 +96,6 @@ test('an import prunes only after its guessed root is confirmed @ci', async ({ p
   await expect(page.getByRole('button', { name: 'Import (1 write)' })).toBeVisible();
   await dialog.getByLabel('Confirm that “/staging” in the source corresponds to /app').check();
   await expect(dialog.locator('[data-step=delete]')).toContainText('old');
-  //SHOT import
   await press(page, 'Import (1 write, 1 deletion)');
   await expect.poll(() => childrenOf(other, '/app')).toEqual(['a', 'b']);
 });

@@ -134,3 +134,9 @@ test('Ctrl+S in the ACL editor saves the ACL @ci', async ({ page, vivarium, othe
   await page.keyboard.press('ControlOrMeta+s');
   await expect.poll(async () => (await other.exists('/guarded'))?.aversion).toBe(1);
 });
+
+test('a value with a control character opens as text @ci', async ({ page, vivarium, other }) => {
+  await other.create('/colors', 'red green\u0001blue');
+  await vivarium.open(page, treeUrl('/colors'));
+  await expect(page.locator('.cm-content')).toHaveText('red green\\u{1}blue');
+});

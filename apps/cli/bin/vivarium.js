@@ -11,9 +11,9 @@ const { join } = require('node:path');
 const { pathToFileURL } = require('node:url');
 const { compiledMs, writtenMs } = require('./build-times.js');
 
-const isStatus = process.argv[2] === 'status';
-const main = join(__dirname, '..', 'dist', isStatus ? 'status-main.js' : 'main.js');
-const packed = join(__dirname, '..', 'dist', 'packed', isStatus ? 'status-main.cjs' : 'main.js');
+const apart = ['status', 'import'].find((name) => name === process.argv[2]);
+const main = join(__dirname, '..', 'dist', apart ? `${apart}-main.js` : 'main.js');
+const packed = join(__dirname, '..', 'dist', 'packed', apart ? `${apart}-main.cjs` : 'main.js');
 
 /** Returns the entry point: the bundle, which starts faster, unless it is missing or older than the last build. */
 function newest() {

@@ -74,10 +74,33 @@ it('strips no directory, and replaces valid JSON with a syntax error only on req
 });
 
 it('shows no known secret with --diff, and writes nothing without an answer', async () => {
-  const source = files('secrets', { 'config/users/alice': 'SCRAM hunter2', plain: 'visible' });
+  const source = files('secrets', {
+    'config/users/alice': 'SCRAM hunter2',
+    plain: `visible\n${'x'.repeat(500)}\nlast`,
+  });
   const { code, stdout } = await vivarium('import', source, '--target', '/kafka', '--diff');
-  expect(stdout).toMatch(/alice {2}\(13 B\)[\s\S]*\| \+ visible[\s\S]*Nothing was written/);
+  expect(stdout).toMatch(
+    /alice {2}\(13 B\)[\s\S]*\| \+ visible[\s\S]*\| \+ last\n[\s\S]*Nothing was written/,
+  );
   expect([code, stdout.includes('hunter2'), await zk.exists('/kafka')]).toEqual([1, false, null]);
+});
+
+it('neither prunes nor shows what the file of a direct connection masks', async () => {
+  for (const path of ['/own', '/own/a', '/own/a/key', '/own/b', '/own/b/key', '/own/old'])
+    await zk.create(path, '');
+  const connect = `127.0.0.1:${server.clientPort}`;
+  const ensembles = [{ name: 'own', connect, watch: { adminPort: 0 }, mask: ['/own/*/key'] }];
+  const source = files('own', {
+    'tree/b/key': 'hunter2',
+    'vivarium.yaml': JSON.stringify({ version: 1, ensembles }),
+  });
+  const { code, stdout } = await run(launcher, [
+    ...['import', join(source, 'tree'), '--target', '/own', '--prune', '--write', '--diff'],
+    ...['--connect-config', join(source, 'vivarium.yaml'), '--data', join(source, 'state')],
+  ]);
+  expect(stdout).toMatch(/keep +\/own\/a\/key +\(masked\)/);
+  expect([code, stdout.includes('hunter2'), await valueAt('/own/b/key')]).toEqual([0, false, 'hunter2']);
+  expect((await zk.getChildren('/own')).children.sort()).toEqual(['a', 'b']);
 });
 
 it('rejects a symbolic link, an ambiguous file and a directory that is not empty', async () => {

@@ -27,6 +27,10 @@ it.each(['main.js', 'status-main.cjs', 'cli-command.js', 'server-command.js'])(
   },
 );
 
+it('a direct import loads no web server or schema compiler', () => {
+  expect(loadedBy('import-main-direct-api.cjs')).not.toMatch(/FST_ERR_|ajv\/dist\/runtime/);
+});
+
 it('the bundle of vivarium up has the parts that other commands must not load', () => {
   expect(largePartsIn(loadedBy('up.js'))).toEqual(LARGE_PARTS);
 });

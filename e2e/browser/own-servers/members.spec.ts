@@ -67,10 +67,11 @@ test('a voter becomes an observer, and the page then advises making it a voter a
     label: 'roles',
   });
   const vivarium = await Vivarium.connectedTo(ensemble.address);
-  const changeRole = async (change: string, step: string) => {
+  const changeRole = async (change: string, step: string, client?: string) => {
     await page.getByRole('button', { name: 'Change members' }).click();
     await page.getByRole('menuitem', { name: change }).click();
     await page.getByRole('combobox', { name: 'Member' }).selectOption('1');
+    if (client !== undefined) await page.getByLabel('Client port').fill(client);
     await page.getByTestId(step).getByRole('button', { name: 'Continue…' }).click();
     await page.getByLabel('Type /zookeeper to confirm').fill('/zookeeper');
     await page.getByRole('button', { name: 'Change the members' }).click();
@@ -78,7 +79,8 @@ test('a voter becomes an observer, and the page then advises making it a voter a
   };
   try {
     await vivarium.open(page, '/c/local/ensemble');
-    await changeRole('Make observer', 'step-observe');
+    // The server lines have no client ports until the first change adds one.
+    await changeRole('Make observer', 'step-observe', ensemble.address.split(',')[0]);
     await expect(page.getByText(/cannot lose any voter\. To make the observer \S+ a voter/)).toBeVisible();
     await changeRole('Make voter', 'step-vote');
     await expect(page.getByTestId('margin')).toHaveText('The ensemble can lose 1 voter.');

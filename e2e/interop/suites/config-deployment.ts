@@ -105,7 +105,7 @@ async function followGuide(report: SuiteReport, scene: Scene): Promise<void> {
     assert.match(output, /To undo this/);
     assert.doesNotMatch(output, /pool/);
     assert.deepEqual(await readValues(other), good);
-    const headers = { authorization: `Bearer ${scene.tokens.approver}` };
+    const headers = { authorization: `Bearer ${scene.tokens.ci}` };
     const audit = await fetch(`${scene.origin}/api/c/prod/audit?op=delete`, { headers });
     assert.match(await audit.text(), /token:ci.*Deploy [0-9a-f]{40}/);
     expectExit(await runJob(scene, 'drift'), 0);

@@ -34,8 +34,8 @@ let wholeFormat: Intl.NumberFormat | undefined;
 
 /** Formats a rounded number: "1,503". */
 export function count(n: number): string {
-  // Most counts are small, and creating the first formatter takes as long as a frame.
-  if (Number.isInteger(n) && Math.abs(n) < 1_000) return String(n);
+  // Creating the first formatter takes as long as a frame.
+  if (Number.isSafeInteger(n)) return String(n).replace(/\B(?=(?:\d{3})+$)/g, ',');
   wholeFormat ??= new Intl.NumberFormat('en', { maximumFractionDigits: 0 });
   return wholeFormat.format(n);
 }

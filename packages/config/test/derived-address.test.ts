@@ -67,6 +67,14 @@ it.each([
     'zk:2',
     'the Spring profile live',
   ],
+  ['app.zkhosts="zk:2"\napp.zkhosts=${?ZK}', 'zk:2', 'the default of ZK and the key app.zkhosts'],
+  [
+    'spring.dubbo.application.registry=zookeeper://zk:2\na=b',
+    'zookeeper://zk:2',
+    'the key spring.dubbo.application.registry',
+  ],
+  ['ids.zk.list=zk:2\nids.name=a', 'zk:2', 'the key ids.zk.list'],
+  ['A=zk\nif [ -z "$B" ]; then\n  B=1\nfi\nZK_HOST=zk:1\nZK_HOST=$A:2', 'zk:2', 'the variable A'],
   ['serverLists=zk:2\nnamespace=jobs', 'zk:2', 'the key serverLists'],
   [METRIKA, 'zk:2', 'the key <zookeeper-servers>'],
   [
@@ -103,6 +111,20 @@ it.each([
       'app-live.properties': 'zookeeper.connect=zk:2',
     },
     'the file app-live.properties and the Spring profile live',
+  ],
+  [
+    {
+      'app.yml': 'spring.profiles.include: rpc\nzookeeper.connect: zk:1',
+      'app-rpc.yml': 'zookeeper.connect: zk:2',
+    },
+    'the file app-rpc.yml',
+  ],
+  [
+    {
+      'app.yml': `${active('live')}spring.profiles.group.live: rpc\nzookeeper.connect: zk:1`,
+      'app-rpc.yml': 'zookeeper.connect: zk:2\n---\nspring.profiles: other\nzookeeper.connect: zk:3',
+    },
+    'the file app-rpc.yml and the Spring profile live',
   ],
 ])('follows the include in %j', async (files, how) => {
   expect(await messagesOf(files)).toEqual([expect.stringContaining(`using zk:2, based on ${how}`)]);
@@ -143,6 +165,11 @@ it.each([
   [PROFILES, 'zk:1 (profile sandbox), zk:2 (profile live); choose a profile with spring.profiles.active'],
   [active('test') + PROFILES, 'the active profile test has no ZooKeeper address'],
   ['a.zk.address=zk:1\nb.zk.address=zk:2', 'zk:1 (a.zk.address), zk:2 (b.zk.address)'],
+  [
+    'if [ "$ENV" = live ]; then\n  ZK_HOST=zk:1\nelse\n  ZK_HOST=zk:2\nfi',
+    'zk:1 (file line 2), zk:2 (file line 4)',
+  ],
+  ['H=a\nif [ -f live ]; then\n  H=b\nfi\nZK_HOST=$H:2', 'a (file line 1), b (file line 3)'],
   ['<zookeeper from_zk="/servers"/>', 'enter the value directly'],
 ])('names the cause when it refuses %j', async (text, message) => {
   await expect(messagesOf({ file: text })).rejects.toThrow(message);

@@ -241,6 +241,8 @@ export const readConnectionResult = Type.Object(
     skipped: Type.Array(Type.Object({ key: Type.String(), why: skipReason }, noExtraKeys)),
     /** Why the text cannot be read, in English; null if it can. */
     mistake: orNull(Type.String()),
+    /** The same in Chinese. */
+    mistakeZh: Type.Optional(Type.String()),
   },
   noExtraKeys,
 );

@@ -165,8 +165,8 @@ export const planRowsQuery = Type.Object(
     limit: Type.Optional(Type.String({ pattern: '^[1-9][0-9]{0,3}$' })),
     /** Returns only the rows with this warning or, for `none`, those that write nothing. */
     only: Type.Optional(Type.Union([...planWarning.anyOf, Type.Literal('none')])),
-    /** Adds `whole` to the rows. A page of large values then has fewer rows. */
-    whole: Type.Optional(Type.Literal('true')),
+    /** Adds `whole` to each `change`, and with `all` to each `create` too. A page of large values then has fewer rows. */
+    whole: Type.Optional(Type.Union([Type.Literal('true'), Type.Literal('all')])),
   },
   noExtraKeys,
 );

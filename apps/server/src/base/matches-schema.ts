@@ -1,33 +1,17 @@
-import ajvCompiler from '@fastify/ajv-compiler';
 import type { Static, TSchema } from 'typebox';
+import { Compile } from 'typebox/schema';
 
-type Check = (value: unknown) => unknown;
-type Compile = (route: { readonly schema: unknown }) => Check;
-
-/** Ajv options that disable coercion and removal of values, so that input violating the API schema is rejected. */
-export const STRICT = {
-  coerceTypes: false,
-  removeAdditional: false,
-  useDefaults: false,
-  // The schemas are our own. Checking them and optimising their code would be most of the time of a first request.
-  meta: false,
-  validateSchema: false,
-  code: { optimize: false },
-} as const;
-
-const checks = new WeakMap<TSchema, Check>();
-let compile: Compile | undefined;
+const checks = new WeakMap<TSchema, { Check(value: unknown): boolean }>();
 
 /**
- * Whether a value matches a schema. Reuses Ajv, which is already loaded to validate HTTP requests. Each schema is
- * compiled on first use.
+ * Whether a value matches a schema, which is compiled on first use. Ajv, which validates HTTP requests, would take a
+ * quarter of a short command's time to load and compile.
  */
 export function matchesSchema<T extends TSchema>(schema: T, value: unknown): value is Static<T> {
   let check = checks.get(schema);
   if (check === undefined) {
-    compile ??= ajvCompiler()({}, { customOptions: STRICT }) as unknown as Compile;
-    check = compile({ schema });
+    check = Compile<object>(schema);
     checks.set(schema, check);
   }
-  return check(value) === true;
+  return check.Check(value);
 }

@@ -5,6 +5,17 @@ import { ROUTES, type Route } from '@vivarium/contract';
 import type { FastifyServerOptions } from 'fastify';
 import { withPlainUnions } from './plain-unions.ts';
 
+/** Ajv options that disable coercion and removal of values, so that input violating the API schema is rejected. */
+export const STRICT = {
+  coerceTypes: false,
+  removeAdditional: false,
+  useDefaults: false,
+  // The schemas are our own. Checking them and optimising their code would be most of the time of a first request.
+  meta: false,
+  validateSchema: false,
+  code: { optimize: false },
+} as const;
+
 type Factory = NonNullable<NonNullable<FastifyServerOptions['schemaController']>['compilersFactory']>;
 
 /**

@@ -3,7 +3,7 @@ import type { CloseStack } from '@vivarium/base';
 import type { DeclaredApplication } from '@vivarium/config';
 import { TXN_BUCKETS_KEPT } from '@vivarium/contract';
 import { Masks } from '../auth/access/masks.ts';
-import { type EnsembleRules, rulesNow } from '../auth/access/rules.ts';
+import { type EnsembleRules, type MaskRules, rulesNow } from '../auth/access/rules.ts';
 import { addressOf } from '../auth/public-address.ts';
 import type { EnsembleAuthorizer } from '../base/principal.ts';
 import { DemoRunner } from '../features/demo/demo-runner.ts';
@@ -48,6 +48,8 @@ export interface AssembleOptions extends WriteServiceOptions, HistoryOptions, He
   readonly applications?: readonly DeclaredApplication[];
   /** Name to show in the list of all ensembles. Default: the label of the connection. */
   readonly title?: string;
+  /** Masks that apply although there is no team. */
+  readonly ownMasks?: MaskRules;
   readonly log: (text: string) => void;
 }
 
@@ -62,7 +64,7 @@ export async function assembleServices(options: AssembleOptions, shared: SharedS
   const audit = await ensembleAudit(shared, shared.team === null ? state.name : name, watched.label, tag);
   const may: EnsembleAuthorizer = (principal, right, path) => shared.may(principal, right, name, path);
   const hub = stack.use(new StreamHub(wallMs));
-  const { moves, rules, masks } = openMasks(shared, name, tag, state.recordsDir);
+  const { moves, rules, masks } = openMasks(shared, name, tag, options);
   // A page that resumes the stream must not get changes that were read under the earlier masks.
   masks.onChange(() => hub.renew());
   const eventLog = stack.use(await EventLog.open(state.dir, wallMs));
@@ -192,18 +194,22 @@ function openMasks(
   { team, twinMoves }: SharedServices,
   name: string,
   tag: string | null,
-  recordsDir: string,
+  { state, ownMasks }: AssembleOptions,
 ): { moves: MoveHistory; rules: () => EnsembleRules; masks: Masks } {
-  const moves = new MoveHistory(recordsDir, () => {
+  const moves = new MoveHistory(state.recordsDir, () => {
     masks.moved();
     twinMoves.announce(name);
   });
   const isMovedByTwins = twinMoves.isMovedUnder.bind(twinMoves, name);
-  const rules = () => ({
+  const read = () => ({
     ...rulesNow(team, name, tag, isSecret),
+    ...ownMasks,
     laterPaths: moves.laterPaths,
     isMovedByTwins,
   });
+  // A job asks several times for each znode, and only a team's rules can change.
+  const fixed = team === null ? read() : null;
+  const rules = () => fixed ?? read();
   const masks: Masks = new Masks(rules, () => team?.current().ensembles.find((each) => each.name === name));
   return { moves, rules, masks };
 }

@@ -1,7 +1,9 @@
 import { userInfo } from 'node:os';
 import { setTimeout as delay } from 'node:timers/promises';
+import { isSecret } from '@vivarium/applications';
 import type { CloseStack } from '@vivarium/base';
 import { StartError } from '@vivarium/host';
+import { maskRulesOf } from '../auth/access/rules.ts';
 import type { Author } from '../base/author.ts';
 import { RIGHTS } from '../base/principal.ts';
 import { type ConnectedEnsemble, withWatch } from '../source/connection/connected-ensemble.ts';
@@ -35,6 +37,8 @@ export async function openUnserved(
 ): Promise<Services> {
   const log = (): void => undefined;
   const shared = await openShared({ dataDir, log, port: () => 0 }, stack);
+  // Pruning keeps what the file masks, as it does on the team server that uses this file.
+  const ownMasks = maskRulesOf({ ...external.masks, chroot: external.clients.chroot }, isSecret);
   const unsupported = (): never => {
     throw new Error('a command opens exactly one ensemble');
   };
@@ -47,7 +51,7 @@ export async function openUnserved(
     ensembles: [],
     port: 0,
     async add(options) {
-      const deps = await assembleServices(options, shared, stack);
+      const deps = await assembleServices({ ...options, ownMasks }, shared, stack);
       shared.comparable.set(deps.name, deps.ensembleHandles.current);
       return { name: deps.name, deps };
     },

@@ -7,7 +7,6 @@ import Fastify, { type FastifyInstance, type FastifyPluginAsync } from 'fastify'
 import { entryUrl } from '../auth/entry-url.ts';
 import { addressOf, basePathOf } from '../auth/public-address.ts';
 import { runDetached } from '../base/detach.ts';
-import { STRICT } from '../base/matches-schema.ts';
 import type { Principal } from '../base/principal.ts';
 import { SerialQueue } from '../base/serial-queue.ts';
 import type { DemoSize } from '../features/demo/demo-runner.ts';
@@ -16,7 +15,7 @@ import type { NotRunningEnsemble } from '../health/ensemble-card.ts';
 import { dashboard, home } from '../http/app.ts';
 import { type Directory, Dispatcher, type UnavailableReason } from '../http/dispatcher/dispatcher.ts';
 import { LazyApp } from '../http/dispatcher/lazy-app.ts';
-import { compileAhead, lazyCompilers } from '../http/lazy-compilers.ts';
+import { compileAhead, lazyCompilers, STRICT } from '../http/lazy-compilers.ts';
 import { notePagePort } from '../source/connection/refusal-cause.ts';
 import { type AssembleOptions, assembleServices, type Services } from './assemble.ts';
 import { AddedEnsembles } from './ensembles/added-ensembles.ts';

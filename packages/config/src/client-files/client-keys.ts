@@ -81,7 +81,7 @@ const CONCERNS_FLAGS = /^zookeeper\.(?:ssl\.(?!quorum)|sasl\.client|client\.|con
 
 /** A key under which an application may keep its address, such as `registry.zookeeper.connect-string`. */
 const OWN_ADDRESS_KEY =
-  /(?:(?:^|\.)(?:zookeeper|zk|curator)\.?(?:client\.|config\.)?(?:connect(?:ion)?(?:\.?string)?|address|addr|hosts?|servers?|url|quorum|server\.?lists)|^(?:(?:elasticjob\.)?reg\.?center\.)?server\.?lists)$/;
+  /(?:(?:^|\.)(?:zookeeper|zk|curator)\.?(?:client\.|config\.)?(?:connect(?:ion)?(?:\.?string)?|address|addr|hosts?|servers?|url|quorum|list|server\.?lists)|^(?:(?:elasticjob\.)?reg\.?center\.)?server\.?lists)$/;
 
 /** The members' own list, as container images take it. */
 const QUORUM_PORTS = /:\d{4,}:\d{4,}/;
@@ -93,7 +93,9 @@ function ownAddressOf(written: readonly WrittenSetting[]): WrittenSetting | unde
   // Without a port, the value may be only a part of the address.
   const found = [...new Map(written.map((each) => [each.key, each])).values()].filter(
     ({ key, value }) =>
-      OWN_ADDRESS_KEY.test(spellingOf(key)) && /:\d|\$\{/.test(value) && !QUORUM_PORTS.test(value),
+      (OWN_ADDRESS_KEY.test(spellingOf(key)) || /^zookeeper:\/\//i.test(value)) &&
+      /:\d|\$\{/.test(value) &&
+      !QUORUM_PORTS.test(value),
   );
   requireOneAddress(found.map(({ key, value }) => [key, value]));
   return found[0];

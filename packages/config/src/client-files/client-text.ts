@@ -2,15 +2,15 @@ import { parse } from 'node:path';
 import { ConfigError } from '../config-error.ts';
 import { decodedText } from '../decoded-text.ts';
 import { type JaasSections, parseJaas } from '../java/jaas-file.ts';
-import { documentsOfProperties } from '../java/spring-profiles.ts';
+import { documentsOfProperties, SpringProfiles } from '../java/spring-profiles.ts';
 import { elementsOfYaml, readClickHouse } from './clickhouse.ts';
 import { readClientKeys } from './client-keys.ts';
 import { withoutCompose, zooCfgOfImage } from './compose.ts';
 import { filesIncludedBy, NO_FILES, type OpenIncluded } from './included-files.ts';
 import { OWN_PREFIX_YAML, propertiesOfBeans, propertiesOfYaml, SPRING_YAML } from './spring.ts';
-import { activeProfilesOf, readDocuments, withAddressSteps } from './spring-documents.ts';
+import { readDocuments, withAddressSteps } from './spring-documents.ts';
 import { refuseUnusable } from './unusable-text.ts';
-import { flagsIn, propertiesIn, withVariables } from './variables.ts';
+import { flagsIn, propertiesIn, requireUnconditional, withVariables } from './variables.ts';
 import {
   addressOf,
   type ParsedSettings,
@@ -118,7 +118,8 @@ async function profileFilesOf(
   documents: readonly WrittenSetting[][],
   { source, open }: Reading,
 ): Promise<WrittenSetting[]> {
-  const names = activeProfilesOf(documents)
+  const profiles = new SpringProfiles(documents).effective;
+  const names = profiles
     .filter((profile) => /^[\w.-]+$/.test(profile))
     .flatMap((profile) =>
       ['yaml', 'yml', 'properties'].map((type) => `${parse(source).name}-${profile}.${type}`),
@@ -128,9 +129,10 @@ async function profileFilesOf(
     const file = open(name);
     if (file === null) continue;
     const text = tidy(file.text);
-    const own = name.endsWith('.properties')
-      ? propertiesIn(text, name)
-      : (await yamlDocumentsOf(text, name)).flat();
+    const parts = name.endsWith('.properties')
+      ? documentsOfProperties(text, propertiesIn(text, name))
+      : await yamlDocumentsOf(text, name);
+    const own = new SpringProfiles(parts).documentsOf(profiles.join(',')).flatMap((at) => parts[at] ?? []);
     settings.push(own.map((each) => withSteps(each, [{ kind: 'file', name: file.path }])));
   }
   return settings.flat();
@@ -214,6 +216,12 @@ function readLines(whole: string, { source, wantsTls, open }: Reading): ParsedSe
   }
   if (isZooCfg(written)) return readZooCfg(written, wantsTls);
   const found = readClientKeys(written);
+  const connect = new Map(found.settings).get('connect');
+  for (const name of new Set([connect?.key, ...(connect?.steps ?? []).map((step) => step.name)]))
+    requireUnconditional(
+      text,
+      written.filter(({ key }) => key === name),
+    );
   const ofImage = addressOf(found) === undefined ? zooCfgOfImage(written) : [];
   if (ofImage.length > 0) return readZooCfg(ofImage, wantsTls);
   // As for `--connect`, a single line with any key may hold the servers.

@@ -17,12 +17,6 @@ type Document = readonly WrittenSetting[];
 const conditionOf = (document: Document): string | undefined =>
   document.find(({ key, value }) => PROFILE_CONDITION_KEY.test(key) && value !== '')?.value;
 
-/** Returns the profiles that the documents of a file activate. */
-export function activeProfilesOf(documents: readonly Document[]): string[] {
-  const { active } = new SpringProfiles(documents);
-  return active === null || active === DEFAULT_PROFILE ? [] : active.split(',');
-}
-
 /**
  * Reads the documents of a Spring file for the profile that it activates. If it activates none, the application may be
  * started with any, so all must have the same address.
@@ -36,9 +30,12 @@ export function readDocuments(
   overrides: Document = [],
 ): ParsedSettings {
   const profiles = new SpringProfiles(documents);
-  const active = activeProfilesOf(documents).join(',');
+  const { active } = profiles;
   const hasProfiles = profiles.offered.length > 0 || overrides.length > 0;
-  if (active === '' || !hasProfiles) return readAnyProfile(documents);
+  if (active === null || active === DEFAULT_PROFILE || !hasProfiles) {
+    const [first = [], ...rest] = documents;
+    return readAnyProfile([[...first, ...overrides], ...rest]);
+  }
   const applying = [...profiles.documentsOf(active).flatMap((index) => documents[index] ?? []), ...overrides];
   const found = readMerged(applying);
   if (

@@ -2,7 +2,13 @@ import { ConfigError } from '../config-error.ts';
 import { systemProperties } from '../java/java-flags.ts';
 import { resolvePlaceholders } from '../java/placeholders.ts';
 import { MalformedEscape, parseProperties } from '../java/properties.ts';
-import { type ReadingStep, stepsOf, type WrittenSetting, withSteps } from './written-setting.ts';
+import {
+  type ReadingStep,
+  requireOneAddress,
+  stepsOf,
+  type WrittenSetting,
+  withSteps,
+} from './written-setting.ts';
 
 const SHELL_NAME = /^[A-Z_][A-Z\d_]*$/;
 
@@ -14,8 +20,32 @@ export function withVariables(
   written: readonly WrittenSetting[],
   fallbacks: readonly WrittenSetting[] = [],
 ): WrittenSetting[] {
-  const known = new Variables([...fallbacks, ...written]);
-  return written.map((each) => known.resolve(each));
+  const settings = withOptionalOverrides(written);
+  const known = new Variables([...fallbacks, ...settings]);
+  return settings.map((each) => known.resolve(each));
+}
+
+/** In HOCON, `key = ${?NAME}` keeps the key's earlier value unless NAME is set, so that value is a default. */
+function withOptionalOverrides(written: readonly WrittenSetting[]): WrittenSetting[] {
+  const earlier = new Map<string, string>();
+  return written.map((each) => {
+    const [name, before] = [/^\$\{\?([\w.-]+)\}$/.exec(each.value)?.[1], earlier.get(each.key)];
+    if (name !== undefined && before !== undefined) return { ...each, value: `\${${name}:${before}}` };
+    if (name === undefined) earlier.set(each.key, each.value.replace(/^"(.*)"$/, '$1'));
+    return each;
+  });
+}
+
+/**
+ * Refuses a script whose last assignment to the address is inside `if` or `case`, and differs from an earlier one.
+ * @throws ConfigError
+ */
+export function requireUnconditional(text: string, assignments: readonly WrittenSetting[]): void {
+  const line = Number(/ line (\d+)$/.exec(assignments.at(-1)?.place ?? '')?.[1] ?? 0);
+  const before = text.split('\n').slice(0, line).join('\n');
+  const count = (words: RegExp): number => before.match(words)?.length ?? 0;
+  if (count(/^[ \t]*(?:if|case)[ \t]+[^=:\s]/gm) > count(/(?:^|;)[ \t]*(?:fi|esac)[ \t]*(?:[#;].*)?$/gm))
+    requireOneAddress(assignments.map(({ place, value }) => [place, value || undefined]));
 }
 
 class Variables {

@@ -16,6 +16,7 @@ export const PROFILE_CONDITION_KEY =
 
 const NAME = /[^\s,&|!()]+/g;
 const CONDITION_MAX = 1_024;
+const GROUP_DEPTH_MAX = 16;
 const UNRESOLVED = /\$\{|@.+@|\{\{/;
 
 export class SpringProfiles {
@@ -46,6 +47,19 @@ export class SpringProfiles {
     );
     this.active = UNRESOLVED.test(value) ? null : namesIn(value).join(',') || DEFAULT_PROFILE;
     this.defaults = defaults;
+  }
+
+  /** The included and active profiles, each followed by its group's members. Later ones override earlier ones. */
+  get effective(): string[] {
+    const names = new Set<string>();
+    const add = (list: string | undefined, depth: number): void => {
+      for (const name of namesIn(list ?? '').filter((each) => !names.has(each))) {
+        names.add(name);
+        if (depth < GROUP_DEPTH_MAX) add(this.#common.get(`spring.profiles.group.${name}`), depth + 1);
+      }
+    };
+    add(`${this.#common.get('spring.profiles.include') ?? ''},${this.active ?? ''}`, 0);
+    return [...names];
   }
 
   /** Whether the file mentions each of these profiles. */

@@ -5,11 +5,12 @@ import { NOTICES, packConfig } from './pack-config.mjs';
 import { root } from './run.mjs';
 
 /**
- * Packs `vivarium status` once more by itself. Opening the fifty chunks that it shares with other commands would take
+ * Packs a short command once more by itself. Opening the chunks that it shares with other commands would take at least
  * a quarter of its time. It is CommonJS, because an `import` of a built-in module loads all of its lazy parts.
  * @param {string} folder
+ * @param {string} command
  */
-async function addStatus(folder) {
+async function addApart(folder, command) {
   const config = packConfig(folder);
   await build({
     ...config,
@@ -18,11 +19,11 @@ async function addStatus(folder) {
       emptyOutDir: false,
       license: false,
       rolldownOptions: {
-        input: join(root, 'apps/cli/src/status-main.ts'),
+        input: join(root, `apps/cli/src/${command}-main.ts`),
         output: {
           format: 'cjs',
           entryFileNames: '[name].cjs',
-          chunkFileNames: 'status-main-[name].cjs',
+          chunkFileNames: `${command}-main-[name].cjs`,
           strict: true,
           comments: false,
         },
@@ -72,5 +73,5 @@ function addMissingLicences(notices) {
 const [folder] = process.argv.slice(2);
 if (folder === undefined) throw new Error('Usage: node pack.mjs FOLDER');
 await build(packConfig(folder));
-await Promise.all([addStatus(folder), addCommonJs(folder)]);
+await Promise.all([addApart(folder, 'status'), addApart(folder, 'import'), addCommonJs(folder)]);
 addMissingLicences(join(folder, NOTICES));

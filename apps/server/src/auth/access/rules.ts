@@ -57,29 +57,38 @@ export function rulesOfOne(written: string | null): EnsembleRules {
   };
 }
 
+export type MaskSettings = Pick<DeclaredEnsemble, 'mask' | 'maskSecrets' | 'chroot'>;
+export type MaskRules = Pick<EnsembleRules, 'isMasked' | 'masksBelow' | 'masksNamesBelow'>;
+
+export function maskRulesOf(declared: MaskSettings, isSecret: IsSecret, twins = NO_TWINS): MaskRules {
+  const { mask, maskSecrets = true } = declared;
+  const masks = [...mask.flatMap((each) => maskedBelow(declared.chroot ?? '/', each)), ...twins.mask];
+  const isMasked = (path: string): boolean => masks.some((each) => isCoveredBy(path, each));
+  const masksNamesBelow = (path: string): boolean => masks.some((each) => overlapsMask(path, each));
+  return {
+    isMasked: (path) => isMasked(path) || (maskSecrets && isSecret(wholePath(declared, path))),
+    // An application can be at any path, so any subtree can hold a secret.
+    masksBelow: (path) => maskSecrets || masksNamesBelow(path),
+    masksNamesBelow,
+  };
+}
+
 /** Returns the rules that the configuration file sets for an ensemble. */
 export function rulesOf(
   declared: DeclaredEnsemble,
   isSecret: IsSecret = () => false,
   twins = NO_TWINS,
 ): EnsembleRules {
-  const { writes, mask, maskSecrets = true } = declared;
-  const tag = usualTag(declared.tag);
-  const masks = [...mask.flatMap((each) => maskedBelow(declared.chroot ?? '/', each)), ...twins.mask];
-  const isMasked = (path: string): boolean => masks.some((each) => isCoveredBy(path, each));
-  const masksNamesBelow = (path: string): boolean => masks.some((each) => overlapsMask(path, each));
+  const { writes } = declared;
   return {
-    tag,
+    tag: usualTag(declared.tag),
     declaredMode: writes.mode,
     twins,
     isPersonal: true,
     isReasonRequired: writes.isReasonRequired,
     needsApproval: writes.approval === 'subtree',
     isApproverPerson: writes.approver === 'person',
-    isMasked: (path) => isMasked(path) || (maskSecrets && isSecret(wholePath(declared, path))),
-    // An application can be at any path, so any subtree can hold a secret.
-    masksBelow: (path) => maskSecrets || masksNamesBelow(path),
-    masksNamesBelow,
+    ...maskRulesOf(declared, isSecret, twins),
     laterPaths: () => [],
   };
 }
@@ -96,6 +105,6 @@ export function rulesNow(
 }
 
 /** Prepends the ensemble's chroot to a path, because paths in the configuration file include it. */
-function wholePath({ chroot = '' }: DeclaredEnsemble, path: string): string {
+function wholePath({ chroot = '' }: MaskSettings, path: string): string {
   return path === '/' && chroot !== '' ? chroot : chroot + path;
 }

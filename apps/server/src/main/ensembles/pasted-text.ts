@@ -1,6 +1,7 @@
 import { formatConnectString, formatEndpoint, parseConnectString } from '@vivarium/client';
 import { ConfigError, type PastedConnection, readPastedConnection } from '@vivarium/config';
 import type { ReadConnectionBody, ReadConnectionResult } from '@vivarium/contract';
+import { chineseMistake } from './chinese-mistakes.ts';
 
 const HOSTS_MAX = 16;
 const WILDCARD = /^(?:0\.0\.0\.0|[0:]+)$/;
@@ -31,7 +32,15 @@ export async function readPasted(text: string, isTls: boolean): Promise<PastedCo
 export async function describePasted({ servers, isTls }: ReadConnectionBody): Promise<ReadConnectionResult> {
   const pasted = await readPasted(servers, isTls);
   if (typeof pasted === 'string')
-    return { connect: null, isTls: false, digestUser: null, saslUser: null, skipped: [], mistake: pasted };
+    return {
+      connect: null,
+      isTls: false,
+      digestUser: null,
+      saslUser: null,
+      skipped: [],
+      mistake: pasted,
+      mistakeZh: chineseMistake(pasted),
+    };
   return {
     connect: pasted.connect,
     isTls: pasted.isTls,

@@ -6,12 +6,11 @@ import { isSecret } from '@vivarium/applications';
 import type { CloseStack } from '@vivarium/base';
 import { ConfigError } from '@vivarium/config';
 import { DEFAULT_DATA_DIR } from '@vivarium/platform';
-import { rulesOf } from '../../auth/access/rules.ts';
+import { maskRulesOf } from '../../auth/access/rules.ts';
 import { guardRoutes } from '../../http/routes/guard.ts';
 import { jobRoutes } from '../../http/routes/jobs.ts';
 import { transferRoutes } from '../../http/routes/transfer.ts';
 import { connectedEnsemble, withWatch } from '../../source/connection/connected-ensemble.ts';
-import { describeFlags } from '../../source/connection/connection-description.ts';
 import { wholeExport } from '../../writes/jobs/export-file.ts';
 import { convertUpload } from '../../writes/transfer/upload-file.ts';
 import type { DashboardOptions } from '../dashboard-options.ts';
@@ -26,9 +25,7 @@ export async function openDirectApi(
   stack: CloseStack,
 ): Promise<CommandApi> {
   const external = await connectedEnsemble({ ...connection, signal }, (text) => print(`Warning: ${text}`));
-  const declared = await describeFlags(connection);
-  if (external === null || declared === null)
-    throw new ConfigError('specify the ensemble with --connect or --connect-config');
+  if (external === null) throw new ConfigError('specify the ensemble with --connect or --connect-config');
   const dataDir = resolve(connection.dataDir ?? DEFAULT_DATA_DIR);
   await openDataFolder(dataDir, stack, print);
   const quiet = withWatch(external, { backgroundReads: false });
@@ -42,15 +39,14 @@ export async function openDirectApi(
   const { from: ip, ...principal } = terminalAuthor();
   const call = async (key: string, parts: object) => handlers[key]({ principal, ip, ...parts });
   // One person sees all values in their own dashboard, but what a command prints may end up in a log.
-  const { tunnel: _tunnel, ...described } = declared;
-  const masks = { ...described, name: deps.name, chroot: external.clients.chroot, maskSecrets: true };
+  const masks = { ...external.masks, chroot: external.clients.chroot, maskSecrets: true };
   return {
     get: (key, query) => call(key, { query }),
     post: (key, body) => call(key, { body }),
     upload: (file, query) => call('POST /api/transfer/upload', { raw: Readable.from(file), query }),
     download: async (job) => createReadStream((await wholeExport(jobs.folder(job), jobs.view(job))).path),
     pause: (job, ms) => Promise.race([jobs.ended(job), delay(ms, undefined, { ref: false })]),
-    isSecret: rulesOf(masks, isSecret).isMasked,
+    isSecret: maskRulesOf(masks, isSecret).isMasked,
     jobAddress: (job) => job,
     undoAdvice: () => undoAdvice(dataDir),
   };

@@ -171,7 +171,7 @@ async function makePreview(
   options.signal.throwIfAborted();
   if (job.fault !== null) throw new FaultError(job.fault);
   const rows: PlanRow[] = [];
-  const query = { id: job.id, limit: ROWS_AT_ONCE, ...(options.showsValues && ({ whole: 'true' } as const)) };
+  const query = { id: job.id, limit: ROWS_AT_ONCE, ...(options.showsValues && ({ whole: 'all' } as const)) };
   for (let hasMore = true; hasMore; ) {
     const page = await api.get('GET /api/jobs/plan', { ...query, from: String(rows.length) });
     rows.push(...page.rows);

@@ -11,6 +11,8 @@ function nextStepOf({ code, about = '', next }: Fault): string {
     case 'REASON_NEEDED':
       return 'Add --reason TEXT and --ticket ID.';
     case 'ROOT_GUESSED':
+      if (about === '/')
+        return "The file's paths start at /. List only paths below --target, or use relative names.";
       return `The file's paths are below ${about}. Use that as --target, or remove it from the names in the file.`;
     case 'BAD_UPLOAD':
       if (about.includes('PROFILE')) return 'Check --profile.';

@@ -1,4 +1,4 @@
-import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathPartsOf, ZipArchive } from '@vivarium/backups';
 import { StartError } from '@vivarium/host';
@@ -39,6 +39,9 @@ export async function unpackExport(file: string, to: string): Promise<string[]> 
       if (!isWritten) omitted.add(`/${name === DATA_FILE ? parent : parts.join('/')}`);
       else if (data === null) folders.add(parts.join('/'));
     }
+    // Git drops an empty directory, and pruning would then delete its znode.
+    for (const folder of folders)
+      if (readdirSync(join(to, folder)).length === 0) writeFileSync(join(to, folder, '.gitkeep'), '');
     if (omitted.size === 0 && zip.comment.split('\n')[2] !== PARTIAL_COMMENT) rmSync(join(to, PARTIAL_FILE));
     return [...omitted];
   } finally {

@@ -34,6 +34,8 @@ export interface ConnectedEnsemble {
   readonly protectedPrefixes: readonly string[];
   readonly backups?: DeclaredBackups | undefined;
   readonly applications?: readonly DeclaredApplication[] | undefined;
+  /** The file's masks. One person's dashboard ignores them, but commands apply them. */
+  readonly masks: { readonly mask: readonly string[]; readonly maskSecrets: boolean };
   /** Keys in the configuration file that are ignored in single-user mode. */
   readonly unused: readonly string[];
 }
@@ -110,6 +112,7 @@ export async function declaredEnsemble(
     protectedPrefixes: writes.protect,
     backups: ensemble.backups,
     applications: ensemble.applications,
+    masks: { mask: ensemble.mask, maskSecrets: unused.maskSecrets },
     unused: Object.entries(unused).flatMap(([key, isSet]) => (isSet ? [key] : [])),
   };
 }

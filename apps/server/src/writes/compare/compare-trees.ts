@@ -7,7 +7,7 @@ import { bulkReader, valueBytes } from '../../tree/tree-reader.ts';
 import { type EnsembleHandle, type EnsembleHandles, systemPathOf } from '../jobs/ensemble-handles.ts';
 import type { Job } from '../jobs/job.ts';
 import { readNode, type SubtreeNode, syncWithLeader } from '../jobs/read-subtree.ts';
-import { nodeDifference } from './node-difference.ts';
+import { mayHaveSequence, nodeDifference } from './node-difference.ts';
 
 /** A subtree that exists on one side only. */
 interface OneSidedSubtree {
@@ -20,6 +20,7 @@ interface Pair {
   readonly path: string;
   readonly here: SubtreeNode | null;
   readonly other: SubtreeNode | null;
+  readonly hasSequence: boolean;
 }
 
 /** Compares two subtrees: data, ACLs, sequence counters and kinds. It reads both ensembles, not their replicas. */
@@ -45,7 +46,12 @@ export async function compareTrees(job: Job<'compare'>, ensembleHandles: Ensembl
       (a?.node.data !== undefined) === (b?.node.data !== undefined) || a === null || b === null;
     const names = isListed ? [...new Set([...(a?.children ?? []), ...(b?.children ?? [])])].sort() : [];
     return {
-      found: { path, here: a?.node ?? null, other: b?.node ?? null },
+      found: {
+        path,
+        here: a?.node ?? null,
+        other: b?.node ?? null,
+        hasSequence: mayHaveSequence(a?.children ?? [], b?.children ?? []),
+      },
       next: names.map((name) => joinPath(path, name)),
       bytes: (a?.node.data?.length ?? 0) + (b?.node.data?.length ?? 0),
     };
@@ -63,12 +69,12 @@ export async function compareTrees(job: Job<'compare'>, ensembleHandles: Ensembl
       if (queued + job.view.done > JOB_NODES_MAX) throw apiError('TOO_MANY_NODES');
       // The author may have lost the right to view the other ensemble meanwhile.
       ensembleHandles.other(body, author);
-      for (const { path, here: a, other: b } of found) {
+      for (const { path, here: a, other: b, hasSequence } of found) {
         if ([a, b].every((node) => node === null || node.made.kind === 'ephemeral')) job.add('skipped');
         else if (a === null || b === null) job.add(missing.add(a === null ? 'onlyOther' : 'onlyHere', path));
         else {
           const isHidden = (await isMaskedHere(path)) || (await isMaskedInOther(toOther(path)));
-          const { what, detail } = nodeDifference(a, b, isHidden);
+          const { what, detail } = nodeDifference(a, b, { isHidden, hasSequence });
           job.add(what);
           const bytes = Math.max(a.stat.dataLength, b.stat.dataLength);
           if (what !== 'equal') job.item(what, path, { detail, bytes });

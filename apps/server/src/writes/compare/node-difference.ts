@@ -1,3 +1,4 @@
+import { lineName } from '@vivarium/base';
 import { counterBoundsOf, isSameAcl } from '@vivarium/contract';
 import type { SubtreeNode } from '../jobs/read-subtree.ts';
 
@@ -6,11 +7,26 @@ export interface NodeDifference {
   readonly detail: string | null;
 }
 
-/** Compares two znodes, without their children. `isHidden` says that the value of either is masked. */
-export function nodeDifference(a: SubtreeNode, b: SubtreeNode, isHidden: boolean): NodeDifference {
+interface Circumstances {
+  /** Whether the value of either znode is masked. */
+  readonly isHidden: boolean;
+  readonly hasSequence: boolean;
+}
+
+/** Whether the children of two znodes may have been numbered. Otherwise, the counters only tell of deleted children. */
+export function mayHaveSequence(a: readonly string[], b: readonly string[]): boolean {
+  return [a, b].some((names) => names.length === 0 || names.some((name) => lineName(name) !== null));
+}
+
+/** Compares two znodes, without their children. */
+export function nodeDifference(
+  a: SubtreeNode,
+  b: SubtreeNode,
+  { isHidden, hasSequence }: Circumstances,
+): NodeDifference {
   const data = isDataSame(a, b, isHidden);
   const acl = a.acl === undefined || b.acl === undefined ? null : isSameAcl(a.acl, b.acl);
-  const aspects = { data, acl, counter: isCounterSame(a, b), kind: isKindSame(a, b) };
+  const aspects = { data, acl, counter: !hasSequence || isCounterSame(a, b), kind: isKindSame(a, b) };
   const differing = Object.entries(aspects).flatMap(([name, isSame]) => (isSame === false ? name : []));
   if (differing.length > 0) return { what: 'differs', detail: differing.join(' ') };
   const fault = a.fault ?? b.fault ?? (data === null ? 'MASKED' : null);

@@ -25,18 +25,21 @@ export class ExtraSubtrees {
   }
 
   /** Notes a znode of the source, and what is at its path. */
-  see({ path, kind, isHidden }: WantedNode, current: CurrentNodeResult): void {
+  see({ path, kind, isHidden, isImplied }: WantedNode, current: CurrentNodeResult): void {
     if (!isWithin(path, this.#root) || this.#wanted.has(path)) return;
     this.#wanted.add(path);
-    if (current === null || current === 'NOAUTH' || isHidden === true || kind === 'ephemeral') return;
-    if (current.stat.numChildren > 0) this.#parents.push(path);
+    if (current === null || isHidden === true || kind === 'ephemeral') return;
+    // An unreadable znode already has its row, unless the source only implies it.
+    if (!isImplied && (current === 'NOAUTH' || current.data === undefined)) return;
+    if (current === 'NOAUTH' || current.stat.numChildren > 0) this.#parents.push(path);
   }
 
   /** Returns their roots, once all of the source has been seen. */
-  async roots({ job, context }: PlannerContext): Promise<string[]> {
+  async roots({ job, context, draft }: PlannerContext): Promise<string[]> {
     const tree = bulkReader(context.tree, job.reading());
     const lists = await inParallel(this.#parents, IN_FLIGHT, async (parent) => {
       const names = await job.withRetry(() => namesOf(tree, parent));
+      if (names === 'NOAUTH') draft.leaveOut('failed', parent, names);
       if (typeof names === 'string') return [];
       const extra = names.filter((name) => !this.#wanted.has(joinPath(parent, name)));
       return sortByName(extra).map((name) => joinPath(parent, name));

@@ -42,23 +42,25 @@ export async function planRows(
       if (!isWanted || (only !== undefined && seen++ < from)) continue;
       if (rows.length === limit || chars >= WHOLE_CHARS_MAX) return { from, rows, more: true };
       const isUnmasking = step.warnings?.includes('unmasked') === true;
-      const whole = query.whole && !isUnmasking && !isMasked(step.path) ? valuesOf(step) : undefined;
+      const facts = factsOf(
+        step,
+        isUnmasking || (step.op === 'create' && !isReadable(step.acl)) ? () => true : isMasked,
+        isSourceMasked,
+      );
+      const whole = query.whole && facts.data?.after.isMasked === false ? valuesOf(step, query) : undefined;
       if (whole) chars += whole.before.length + whole.after.length;
       rows.push({
         ...rowOf(spec, step),
         ...(whole && { whole }),
         warnings: [...(step.warnings ?? [])],
-        ...factsOf(
-          step,
-          isUnmasking || (step.op === 'create' && !isReadable(step.acl)) ? () => true : isMasked,
-          isSourceMasked,
-        ),
+        ...facts,
       });
     }
   return { from, rows, more: false };
 }
 
-function valuesOf(step: PlannedStep): PlanRow['whole'] {
+function valuesOf(step: PlannedStep, { whole }: PlanRowsQuery): PlanRow['whole'] {
+  if (step.op === 'create' && whole === 'all') return { before: '', after: step.data ?? '' };
   const data = step.op === 'change' ? step.data : undefined;
   const before = data?.before ? wholeOld(data.before) : null;
   return before === null ? undefined : { before, after: data?.after ?? '' };

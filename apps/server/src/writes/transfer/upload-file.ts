@@ -163,7 +163,7 @@ function countWithParents({ slices, folders }: ImportSink): number {
 async function writeAll(intake: ImportSink, scratch: FileHandle, to: string): Promise<UploadHead> {
   const { format: source, isWhole: whole, unreadable, notes, slices } = intake;
   const root = intake.top();
-  const guessedRoot = intake.isTopDerived && root !== '/' ? root : intake.guessedRoot;
+  const guessedRoot = intake.isTopDerived ? root : intake.guessedRoot;
   const head: UploadHead = {
     format: 'vivarium-upload',
     version: 1,

@@ -78,6 +78,14 @@ async function apply(asker: Asker, job: JobView, paths: string[], withAcls = tru
 }
 
 describe('a comparison', () => {
+  it('lists the counter of a parent only if its children are numbered', async () => {
+    const paths = ['', '/flags', '/flags/on', '/jobs', '/jobs/job-0000000000'];
+    for (const root of ['/c', '/d']) for (const path of paths) await zk.create(root + path, '');
+    for (const path of ['/c/flags/x', '/c/jobs/x']) await zk.multi().create(path).delete(path).commit();
+    const job = await compare(as('eve'), { path: '/c', otherPath: '/d' });
+    expect(await listed(as('eve'), job)).toEqual(['/c/jobs differs counter']);
+  });
+
   it('lists data, ACLs, counters and missing subtrees, and says what it could not compare', async () => {
     const job = await compare(as('eve'));
     expect(await listed(as('eve'), job)).toEqual([

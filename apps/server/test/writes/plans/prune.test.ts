@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ZooKeeper } from '@vivarium/client';
@@ -116,6 +116,16 @@ function writeDirectory(dir: string, values: Values): void {
   }
 }
 
+/** Leaves what a commit and a checkout would. */
+function dropEmptyDirectories(dir: string): void {
+  for (const entry of readdirSync(dir, { withFileTypes: true })) {
+    if (!entry.isDirectory()) continue;
+    const path = join(dir, entry.name);
+    dropEmptyDirectories(path);
+    if (readdirSync(path).length === 0) rmSync(path, { recursive: true });
+  }
+}
+
 const NAMES = ['a', 'b', 'c d', '配置', 'secret'];
 const UNFILEABLE = ['.dot', 'zknode.data', 'back\\slash', '__MACOSX', 'n'.repeat(256)];
 
@@ -179,16 +189,17 @@ describe.each(SEEDS)('with the trees of seed %i', (seed) => {
   });
 
   it('deletes nothing when an export is imported with pruning', async () => {
+    await zk.create(`${top}/locks`, '');
+    await zk.create(`${top}/locks/holder`, '', { mode: 'ephemeral' });
     const archive = await exported({ path: top, format: 'zip' });
+    const lines = await exported({ path: top });
+    await zk.delete(`${top}/locks/holder`);
     const dir = join(scratch, `export-${seed}`);
     writeFileSync(`${dir}.zip`, archive);
     await unpackExport(`${dir}.zip`, dir);
+    dropEmptyDirectories(dir);
     const hasMasked = Object.keys(target).some(isMasked);
-    for (const uploaded of [
-      await upload(await exported({ path: top })),
-      await upload(archive),
-      await uploadDirectory(dir),
-    ]) {
+    for (const uploaded of [await upload(lines), await upload(archive), await uploadDirectory(dir)]) {
       const plan = await preview(uploaded, top);
       if (typeof plan !== 'string')
         expect([countOf(plan, 'delete'), countOf(plan, 'change')]).toEqual([0, 0]);
@@ -242,6 +253,32 @@ describe('pruning', () => {
     const paths = await upload('/guess/orders/app=1');
     expect(await preview(paths, '/guess')).toBe('ROOT_GUESSED');
     expect(countOf(await planned(paths, '/guess/orders'), 'same')).toBe(1);
+    expect(await preview(await upload('/guess=x\n/guess/orders/app=1'), '/guess')).toBe('ROOT_GUESSED');
+  });
+
+  it.each([
+    ['yaml', 'db:\n  pool:\n    size: 5\nempty: {}\n'],
+    ['json', '{"db": {"pool": {"size": 5}}, "empty": {}}'],
+    ['properties', 'db/pool/size=5\nempty=\n'],
+  ])('follows the nested names of a %s file', async (format, text) => {
+    await plant(`/${format}`, { '': '', '/db': '', '/db/old': '1', '/empty': '' });
+    const uploaded = await upload(text, `name=tree.${format}`);
+    expect(uploaded.nodes).toBe(4);
+    await apply(await planned(uploaded, `/${format}`));
+    expect(Object.keys(await valuesAt(`/${format}`)).sort()).toEqual([
+      '',
+      '/db',
+      '/db/pool',
+      '/db/pool/size',
+      '/empty',
+    ]);
+  });
+
+  it('reports a target whose children cannot be listed', async () => {
+    await plant('/unlisted', { '': '', '/a': '1', '/extra': '1' });
+    await zk.setACL('/unlisted', entriesOf('world:anyone:cdwa'));
+    const { id } = await planned(await upload('a=1'), '/unlisted');
+    expect(await eve.rows(id)).toMatchObject([{ path: '/unlisted', what: 'failed', detail: 'NOAUTH' }]);
   });
 
   it('keeps unreadable znodes with their parents, and those that changed after the preview', async () => {

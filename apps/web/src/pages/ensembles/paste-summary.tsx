@@ -1,16 +1,18 @@
 import type { ReadConnectionResult } from '@vivarium/contract';
 import type { ReactNode } from 'react';
+import { useLanguage } from '../../shared/i18n/language.ts';
 import { useAddTexts } from './add-en.ts';
 import css from './add-page.module.css';
 
 /** Shows what the server read in the pasted text, and which settings it will not use. */
 export function PasteSummary({ read }: { readonly read: ReadConnectionResult }) {
   const t = useAddTexts();
-  const { connect, isTls, digestUser, saslUser, steps, skipped, mistake } = read;
+  const { connect, isTls, digestUser, saslUser, steps, skipped, mistake, mistakeZh } = read;
+  const isChinese = useLanguage() === 'zh';
   if (mistake !== null)
     return (
       <p className="soft" data-testid="understood">
-        {t('mistake')} <span lang="en">{mistake}</span>
+        {t('mistake')} {isChinese ? (mistakeZh ?? mistake) : mistake}
       </p>
     );
   return (

@@ -67,6 +67,18 @@ describe('the plan of a change of the members', () => {
     expect(steps.at(-1)?.voters).toBe(voters);
   });
 
+  it.each<[EnsembleSearch, string]>([
+    [{ change: 'demote', id: '8' }, 'server.8=b:1:2:observer;2182'],
+    [{ change: 'promote', id: '9' }, 'server.9=c:1:2:participant;2182'],
+    [{ change: 'add', id: '9' }, 'server.9=c:1:2:participant;2182'],
+    [{ change: 'replace', old: '1', id: '9' }, 'server.9=c:1:2:participant;2182'],
+  ])('asks for a client port that the server line lacks, for %j', (form, line) => {
+    const configuration = configured(...THREE, 'server.8=b:1:2', 'server.9=c:1:2:observer');
+    expect(changeOf(form, configuration)).toBeNull();
+    const steps = planOf(configuration, changeOf({ ...form, client: '2182' }, configuration)!, ALL);
+    expect(steps.find(({ isDone }) => !isDone)?.joining).toBe(line);
+  });
+
   it('replaces an observer with an observer', () => {
     const steps = planOf(configured(...THREE, OBSERVER), { old: 9, next }, ALL);
     expect(steps.map(({ kind, leaving }) => [kind, leaving])).toEqual([

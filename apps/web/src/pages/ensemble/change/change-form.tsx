@@ -5,7 +5,7 @@ import { Pane } from '../../../shared/ui/pane.tsx';
 import { type EnsembleSearch, MEMBER_CHANGES } from '../../../shared/url/page-search.ts';
 import { useMembersTexts } from './en.ts';
 import css from './members.module.css';
-import type { MemberSwap, ServerConfiguration } from './plan.ts';
+import type { MemberSwap, Server, ServerConfiguration } from './plan.ts';
 
 /** Host, quorum port and election port. */
 const AT = /^(\[.+\]|[^:\s,;]+):\d{1,5}:\d{1,5}$/;
@@ -40,7 +40,11 @@ export function ChangeForm({ search, configuration, end, onGo }: ChangeFormProps
           onChoose={(value) => onGo({ change: value })}
         />
         {isRoleChange(search) ? (
-          <Select label={t('member')} value={id} onChoose={(chosen) => onGo({ id: chosen })}>
+          <Select
+            label={t('member')}
+            value={id}
+            onChoose={(chosen) => onGo({ id: chosen, client: undefined })}
+          >
             <option value="">{t('choose')}</option>
             {servers
               .filter((each) => each.isVoter === (change === 'demote') || each === known)
@@ -86,6 +90,12 @@ export function ChangeForm({ search, configuration, end, onGo }: ChangeFormProps
             )}
           </>
         ) : null}
+        {known !== undefined && lacksClient(known, search, configuration) ? (
+          <>
+            <Typed key={id} label={t('newClient')} value={client} onText={(text) => onGo({ client: text })} />
+            <p className="soft">{t('needsClient', { id })}</p>
+          </>
+        ) : null}
         {change === 'add' && !isByHand(configuration) && !known?.isVoter ? (
           <Checkbox
             className="check"
@@ -129,6 +139,12 @@ function staysObserver({ change, role, server = '' }: EnsembleSearch): boolean {
   return change === 'add' && (ROLE.exec(server)?.[1] ?? role) === 'observer';
 }
 
+/** Whether the change rewrites a server line that has no client port, which `reconfig` rejects. */
+function lacksClient(server: Server, search: EnsembleSearch, configuration: ServerConfiguration): boolean {
+  if (server.client !== null || isByHand(configuration) || search.change === 'remove') return false;
+  return search.change === 'demote' ? server.isVoter : !server.isVoter && !staysObserver(search);
+}
+
 /** Returns the new member's address, without a role that the steps can honor. */
 function addressOf({ change, server = '' }: EnsembleSearch, configuration: ServerConfiguration): string {
   return change === 'add' && !isByHand(configuration) ? server.replace(ROLE, '') : server;
@@ -138,10 +154,13 @@ function addressOf({ change, server = '' }: EnsembleSearch, configuration: Serve
 export function changeOf(search: EnsembleSearch, configuration: ServerConfiguration): MemberSwap | null {
   const { change, client = '' } = search;
   const { servers } = configuration;
+  const known = servers.find((each) => search.id === `${each.id}`);
+  const needsClient = known !== undefined && lacksClient(known, search, configuration);
+  if (needsClient && !CLIENT.test(client)) return null;
+  const typed = needsClient ? { client } : {};
   if (isRoleChange(search)) {
-    const next = servers.find((each) => search.id === `${each.id}`);
-    if (next === undefined || isByHand(configuration)) return null;
-    return { old: null, next, isObserver: change === 'demote', isRoleOnly: true };
+    if (known === undefined || isByHand(configuration)) return null;
+    return { old: null, next: { ...known, ...typed }, isObserver: change === 'demote', isRoleOnly: true };
   }
   const at = addressOf(search, configuration);
   const isObserver = staysObserver(search) && !isByHand(configuration);
@@ -158,7 +177,7 @@ export function changeOf(search: EnsembleSearch, configuration: ServerConfigurat
     const isFree = !server.isVoter || !servers.some((each) => each.id === old);
     // Without `reconfigEnabled`, no steps turn an observer into a voter.
     return isFree && (server.isVoter || !byHand)
-      ? { old, next: server, isObserver: isObserver && !server.isVoter }
+      ? { old, next: { ...server, ...typed }, isObserver: isObserver && !server.isVoter }
       : null;
   }
   // Without `reconfigEnabled`, the form needs no client port, because that port is set in the server's own zoo.cfg.

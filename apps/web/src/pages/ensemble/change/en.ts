@@ -25,6 +25,8 @@ export const en = {
   newId: 'New server ID',
   newAt: 'host:quorumPort:electionPort',
   newClient: 'Client port',
+  needsClient: ({ id }) =>
+    `ZooKeeper needs the client port of server ${id} to change its role. Enter clientPort from its zoo.cfg, or address:port if clientPortAddress is set. The server will listen there.`,
   'known.observer': ({ id }) => `Server ${id} is an observer of this ensemble.`,
   'known.voter': ({ id }) => `Server ${id} is a voter in this ensemble.`,
   steps: 'Steps',

@@ -119,7 +119,8 @@ export function planOf(
   if (next !== null) {
     const isIn = joined !== undefined;
     const votes = joined?.isVoter === true;
-    const joining = (isVoter: boolean): string => lineOf({ ...next, ...joined, isVoter });
+    const joining = (isVoter: boolean): string =>
+      lineOf({ ...next, ...joined, client: joined?.client ?? next.client, isVoter });
     if (change.isRoleOnly)
       return [
         step(change.isObserver ? 'observe' : 'vote', votes !== Boolean(change.isObserver), {

@@ -27,6 +27,8 @@ export const zh: Record<keyof typeof en, Message> = {
   newId: '新服务器 ID',
   newAt: '主机:quorum 端口:选举端口',
   newClient: '客户端端口',
+  needsClient: ({ id }) =>
+    `更改角色时，ZooKeeper 需要服务器 ${id} 的客户端端口。请填写它的 zoo.cfg 中的 clientPort；如果设置了 clientPortAddress，请填写“地址:端口”。该服务器将在此监听。`,
   'known.observer': ({ id }) => `服务器 ${id} 是此集群的 observer。`,
   'known.voter': ({ id }) => `服务器 ${id} 在此集群中有投票权。`,
   steps: '步骤',

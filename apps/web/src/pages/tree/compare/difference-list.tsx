@@ -128,7 +128,7 @@ export function DifferenceList({
               </>
             ),
           },
-          { head: t('column.aspects'), hideBelow: 560, cell: detailsOf },
+          { head: t('column.aspects'), hideBelow: 480, cell: detailsOf },
         ]}
       />
       {job.itemsFound > job.items ? (

@@ -35,7 +35,10 @@ export function PasteField({ field, text, onText }: PasteFieldProps) {
     const table = tableOfClipboard(clipboardData.getData('text/html'), clipboardData.getData('text/plain'));
     if (table === null) return;
     event.preventDefault();
-    area.setRangeText(table, area.selectionStart, area.selectionEnd, 'end');
+    const head = area.value.slice(0, area.selectionStart) + table;
+    // React misses `setRangeText`, and would report the table as typed when the field loses the focus.
+    area.value = head + area.value.slice(area.selectionEnd);
+    area.setSelectionRange(head.length, head.length);
     onText(area.value, area.value.trim() === table.trim() ? TABLE : PASTED);
   };
   return (

@@ -32,6 +32,14 @@ const EAGER_MAX = 65_536;
 const PAUSE_MS = 2_000;
 /** Pause that starts a new undo step. The first key loads the Save bar, which can take longer than the default. */
 const UNDO_GROUP_MS = 3_000;
+/** Shows invisible characters as the review does. Many fonts lack the default symbols. */
+const SPECIAL_CHARS = highlightSpecialChars({
+  render: (code) =>
+    Object.assign(document.createElement('span'), {
+      className: 'cm-specialChar',
+      textContent: `\\u{${code.toString(16)}}`,
+    }),
+});
 const NO_GRAMMAR: Extension = [];
 const grammar = new Compartment();
 const readOnly = new Compartment();
@@ -177,7 +185,7 @@ function useEditor(props: CodeAreaProps, translated: () => Extension) {
         EditorView.clipboardInputFilter.of((pasted) => pasted.replace(/\r?\n/g, lineBreak)),
         isHex ? hexMargins : lineNumbers(),
         translated(),
-        highlightSpecialChars(),
+        SPECIAL_CHARS,
         isHex ? [] : highlightTrailingWhitespace(),
         highlightActiveLine(),
         history({ newGroupDelay: UNDO_GROUP_MS }),
