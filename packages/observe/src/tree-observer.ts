@@ -73,6 +73,8 @@ export interface TreeObserverOptions {
    * old session would never reconnect.
    */
   readonly freshAfterMs?: number;
+  /** Whether to do without the recursive watch, as on a server that has none. */
+  readonly isOneShot?: boolean | undefined;
   readonly clock?: Clock;
 }
 
@@ -251,7 +253,7 @@ export class TreeObserver {
   }
 
   private async watch(client: ZooKeeper, cause: ResetCause): Promise<void> {
-    if (client.isKeeper) return this.useOneShots(cause);
+    if (client.isKeeper || this.options.isOneShot) return this.useOneShots(cause);
     try {
       const stream = await client.addWatch('/', 'persistentRecursive', {
         deadlineMs: Number.POSITIVE_INFINITY,

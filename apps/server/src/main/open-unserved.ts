@@ -51,7 +51,8 @@ export async function openUnserved(
     ensembles: [],
     port: 0,
     async add(options) {
-      const deps = await assembleServices({ ...options, ownMasks }, shared, stack);
+      const watched = { ...options.watched, isOneShot: true };
+      const deps = await assembleServices({ ...options, watched, ownMasks }, shared, stack);
       shared.comparable.set(deps.name, deps.ensembleHandles.current);
       return { name: deps.name, deps };
     },

@@ -102,6 +102,7 @@ export async function watchEnsemble(
     lastKnown: () => quorumObserver.lastKnown(),
     isMasked,
     readsAfter,
+    isOneShot: watched.isOneShot,
     onState: (state, client) => {
       proven.session = client;
       lostTree.update(state, client);

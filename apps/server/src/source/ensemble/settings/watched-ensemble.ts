@@ -32,6 +32,8 @@ export interface WatchedEnsemble {
   readonly serverLogs?: readonly string[];
   /** See `Source.readsInBackground`. */
   readonly readsInBackground?: boolean;
+  /** Set if no page shows the tree, so that the servers need not report each of its changes. */
+  readonly isOneShot?: boolean;
   /** If set, the dashboard's session and the observer tap connect only after it resolves. Members are polled at once. */
   readonly readsAfter?: Promise<void> | undefined;
   /** Whether the canary, a periodic test write that measures write outages, is enabled at startup. */

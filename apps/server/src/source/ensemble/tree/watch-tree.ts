@@ -39,6 +39,8 @@ export interface TreeDeps {
   readonly isMasked: MaskPredicate;
   /** See `WatchedEnsemble.readsAfter`. */
   readonly readsAfter?: Promise<void> | undefined;
+  /** See `WatchedEnsemble.isOneShot`. */
+  readonly isOneShot?: boolean | undefined;
   readonly onState: (state: ClientState, client: ZooKeeper) => void;
   readonly onIdentities: (identities: readonly Identity[]) => void;
   /** Called when the connection closes: the member may have stopped or lost its leader. */
@@ -51,7 +53,7 @@ export function watchTree(
   viewModel: EnsembleViewModel,
   hub: StreamHub,
   wallMs: () => number,
-  { replica, lastKnown, isMasked, readsAfter, onState, onIdentities, onLost }: TreeDeps,
+  { replica, lastKnown, isMasked, readsAfter, isOneShot, onState, onIdentities, onLost }: TreeDeps,
 ): WatchedTree {
   const tree = new TreeObserver({
     open: () =>
@@ -62,6 +64,7 @@ export function watchTree(
         dropWatchesWhenBehind: true,
       }),
     onChange: (change) => onChange(change),
+    isOneShot,
   });
   const client = (): ZooKeeper => {
     const { state } = tree.session;
