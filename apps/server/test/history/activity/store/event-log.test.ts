@@ -39,9 +39,10 @@ it.each([0, 1, 2])('stores each line once if the disk fills up at call %i of a w
   const dir = join((await storedFolder()).dir, 'jobs');
   const log = await EventLog.open(dir, () => 0);
   onTestFinished(disk.install());
-  log.add({ kind: 'expiries', fromMs: 0, atMs: 0, count: 1 });
+  log.add({ kind: 'expiries', id: '1', fromMs: 0, atMs: 0, count: 1 });
   await log.close();
-  for (const count of [2, 3, 4, 5, 6]) log.add({ kind: 'expiries', fromMs: 0, atMs: 0, count });
+  for (const count of [2, 3, 4, 5, 6])
+    log.add({ kind: 'expiries', id: String(count), fromMs: 0, atMs: 0, count });
   await disk.during({ after, lasts: true, code: 'ENOSPC' }, () => log.close());
   await log.close();
   const { events } = await EventLog.open(dir, () => 0);
