@@ -8,14 +8,9 @@ permissions:
   contents: read
 
 jobs:
-  part:
-    # The Kubernetes stages need cgroups v1, which GitHub's hosted runners do not have.
-    runs-on: ${{ vars.RELEASE_CHECK_RUNNER || 'ubuntu-latest' }}
-    timeout-minutes: 240
-    strategy:
-      fail-fast: false
-      matrix:
-        part: [1/8, 2/8, 3/8, 4/8, 5/8, 6/8, 7/8, 8/8]
+  check:
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
     # The interop suites install Debian's packages, and create network namespaces and mounts.
     container:
       image: node:24-bookworm
@@ -29,18 +24,14 @@ jobs:
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
-      - uses: actions/setup-go@v6
-        with:
-          go-version: stable
-          cache: false
       # Any interop suite installs the Debian packages that the other stages need too.
       - run: npm run test:interop -- workflow
-      - run: npm run release-check -- --part ${{ matrix.part }}
+      - run: npm run release-check
       - name: Keep the logs and the traces of failed stages
         if: failure()
         uses: actions/upload-artifact@v7
         with:
-          name: logs-${{ strategy.job-index }}-attempt-${{ github.run_attempt }}
+          name: logs-attempt-${{ github.run_attempt }}
           path: |
             .cache/release-check/
             test-results/

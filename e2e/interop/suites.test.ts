@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { GATE_STAGES, LONG_STAGES } from '../../packages/tooling/scripts/steps/release-stages.mjs';
+import { STAGES } from '../../packages/tooling/scripts/steps/release-stages.mjs';
 import { removeWorkDirectories, workDirectory } from '../harness/index.ts';
 import { useQuickJava } from '../harness/quick-java.ts';
 import { register } from './adapter.ts';
@@ -27,10 +27,10 @@ afterAll(({}, { tasks }) => {
   else process.stdout.write(`Logs and data are kept in ${workDirectory()}\n`);
 });
 
-it('the release check runs each suite that CI leaves out', { tags: ['ci'] }, () => {
-  const staged = [...GATE_STAGES, ...LONG_STAGES]
-    .map((stage) => stage.arguments(1))
-    .flatMap(([script, suite]) => (script?.endsWith('/interop.mjs') ? [suite] : []));
+it('a stage runs each suite that CI leaves out', { tags: ['ci'] }, () => {
+  const staged = STAGES.map((stage) => stage.arguments(1)).flatMap(([script, suite]) =>
+    script?.endsWith('/interop.mjs') ? [suite] : [],
+  );
   const specs = readdirSync(new URL(playwright.testDir!, import.meta.url)).filter((file) =>
     file.endsWith('.spec.ts'),
   );

@@ -1,52 +1,32 @@
-// `npm run release-check`: runs tests that take too long for CI. It stops when its time limit is reached, and the next
-// call continues from there.
-import { closeSync, openSync, readFileSync } from 'node:fs';
+// `npm run release-check`: runs tests that take too long for CI.
+import { execFileSync } from 'node:child_process';
+import { closeSync, mkdirSync, openSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { testBrowser } from './steps/browser.mjs';
 import { ensureBuilt } from './steps/build.mjs';
 import { environmentWithNode, findNode, SHIPPED_NODE } from './steps/find-node.mjs';
 import { ensureInstalled } from './steps/install.mjs';
-import { isAffected } from './steps/release-impact.mjs';
 import { runInLanes } from './steps/release-lanes.mjs';
-import {
-  describeStage,
-  dropOutdated,
-  failuresOf,
-  getVerdict,
-  isComplete,
-  openUnits,
-  SELECTION,
-} from './steps/release-progress.mjs';
-import { GATE_STAGES, stagesNamed } from './steps/release-stages.mjs';
-import {
-  addResult,
-  changedPaths,
-  commitsFrom,
-  currentCommit,
-  currentTree,
-  forgetResults,
-  logOf,
-  readResults,
-} from './steps/release-state.mjs';
-import { isInterrupted, run } from './steps/run.mjs';
+import { STAGES, stagesNamed } from './steps/release-stages.mjs';
+import { summaryOf, unitsOf } from './steps/release-units.mjs';
+import { isInterrupted, root, run } from './steps/run.mjs';
 
-/** @import { Result, Stage, Unit } from './steps/release-types.ts' */
+/** @import { Result, Unit } from './steps/release-types.ts' */
 
-const HELP = `Runs the gate of a release: the suites and drills that CI leaves out, the kills, and fixed seeds of the simulators.
-It can be stopped at any time and resumes where it stopped. Units that failed run again first, with the same seeds.
-After a change, it repeats the stages that the changed files can affect. The last line is the verdict.
+const HELP = `Runs the stages that block a release: stored data, safe defaults, undo after faults, kills, mixed ensembles,
+fixed seeds of the simulators, and the browser tests. No stage is retried. The last line is the verdict.
 The stages for the dashboard run on Node.js ${SHIPPED_NODE}: this one, $VIVARIUM_NODE_${SHIPPED_NODE}, or one that micromamba installs.
-  --half NAME    only the stages for the dashboard, or those for the server: dashboard or server
-  --long         run the long forms instead: fresh seeds, long runs under load, and soaks
-  --for 60m      stop after so many minutes (m) or hours (h); the units that run are finished first
-  --only TEXT    only stages whose name contains this; may be given more than once
+  --scheduled    instead: the other suites and drills that CI leaves out
+  --long         instead: the long forms, with fresh seeds, long runs under load, and soaks
+  --only TEXT    instead: any stage whose name contains this; may be given more than once
   --part K/N     only every Nth stage, beginning with the Kth
+  --for 60m      stop after so many minutes (m) or hours (h); the units that run are finished first
   --at-once N    stages side by side, from 1 to 8; default: 3. Some stages always run alone
-  --since REV    do not repeat stages that passed at this commit or later; the verdict still requires the affected ones
-  --restart      forget the results of all earlier calls
-  --list         the stages and how far they are, and nothing else
-Exit codes: 0 all chosen stages passed (with --list: none failed), 1 something failed, 2 usage, 3 incomplete.`;
-const HALVES = ['dashboard', 'server'];
+  --list         print the names of the stages, and run nothing
+Exit codes: 0 all chosen stages passed, 1 something failed, 2 usage, 3 incomplete.`;
+// Not below node_modules, which each installation deletes.
+const LOGS = join(root, '.cache', 'release-check');
 const TAIL_LINES = 40;
 const MINUTE_MS = 60_000;
 
@@ -63,14 +43,12 @@ function options() {
   try {
     return parseArgs({
       options: {
+        scheduled: { type: 'boolean', default: false },
         long: { type: 'boolean', default: false },
-        half: { type: 'string' },
         for: { type: 'string' },
-        only: { type: 'string', multiple: true, default: [''] },
+        only: { type: 'string', multiple: true },
         part: { type: 'string', default: '1/1' },
         'at-once': { type: 'string', default: '3' },
-        since: { type: 'string' },
-        restart: { type: 'boolean', default: false },
         list: { type: 'boolean', default: false },
         help: { type: 'boolean', default: false },
       },
@@ -94,21 +72,32 @@ function laneCount(text) {
 }
 
 /** @param {ReturnType<typeof options>} options */
-function chosenStages({ only, long, part, half }) {
-  if (half !== undefined && !HALVES.includes(half)) usage(`--half ${half}: must be ${HALVES.join(' or ')}`);
-  const stages = [...new Set(only.flatMap((text) => stagesNamed(text, long)))].filter(
-    (stage) => stage.half === (half ?? stage.half),
-  );
-  if (stages.length === 0) usage(`no stage's name contains ${only.join(' or ')}`);
+function chosenStages({ only, scheduled, long, part }) {
+  if (scheduled && (long || only !== undefined))
+    usage('--scheduled cannot be combined with --long or --only');
+  const group = long ? 'long' : scheduled ? 'scheduled' : 'release';
+  const named = only?.flatMap((text) => {
+    const found = stagesNamed(text, long);
+    return found.length > 0 ? found : usage(`no stage's name contains ${text}`);
+  });
+  const stages = [...new Set(named ?? STAGES.filter((stage) => stage.group === group))];
   const [, first = 0, parts = 0] = /^(\d+)\/(\d+)$/.exec(part)?.map(Number) ?? [];
   if (first < 1 || first > parts) usage(`--part ${part}: must be K/N, with K from 1 to N`);
   if (first > stages.length)
     usage(`--part ${part}: K must be at most ${stages.length}, the number of stages`);
-  return stages.filter((_, at) => at % parts === first - 1);
+  const isReleaseCheck = only === undefined && group === 'release' && parts === 1;
+  return { stages: stages.filter((_, at) => at % parts === first - 1), isReleaseCheck };
 }
 
 /** @param {number} ms */
 const secondsSince = (ms) => Math.round((performance.now() - ms) / 1000);
+
+/** Returns the hash of HEAD, and says if files are modified or not tracked. */
+function currentCommit() {
+  /** @param {string[]} args */
+  const git = (...args) => execFileSync('git', args, { cwd: root, encoding: 'utf8' }).trim();
+  return git('rev-parse', '--short=8', 'HEAD') + (git('status', '--porcelain') === '' ? '' : ' with changes');
+}
 
 /**
  * @param {Unit} unit
@@ -117,7 +106,7 @@ const secondsSince = (ms) => Math.round((performance.now() - ms) / 1000);
 async function runUnit(unit, lane) {
   const { stage, seed } = unit;
   const startedMs = performance.now();
-  const log = logOf(unit);
+  const log = join(LOGS, `${stage.name.replace(/\W+/g, '-')}-${seed}.log`);
   const node = stage.half === 'dashboard' ? shippedNode : process.execPath;
   console.log(`== ${stage.name}: started with ${node}, writes to ${log}`);
   const env = {
@@ -131,95 +120,46 @@ async function runUnit(unit, lane) {
     TEST_PORT_PART: stage.runsAlone ? '1/1' : `${lane}/${lanes}`,
     ...stage.environment?.(seed),
   };
-  const output = openSync(log, 'a');
+  const output = openSync(log, 'w');
   const code = await run(node, stage.arguments(seed), { env, stdio: ['ignore', output, output] });
   closeSync(output);
-  if (isStopped()) return;
+  if (isInterrupted) return;
   const seconds = secondsSince(startedMs);
   console.log(`== ${stage.name}: exit code ${code} after ${seconds} s`);
   if (code !== 0) console.log(readFileSync(log, 'utf8').split('\n').slice(-TAIL_LINES).join('\n'));
-  if (currentTree() === tree)
-    addResult({ stage: stage.name, isGate: stage.isGate, seed, commit, tree, seconds, code });
-  else {
-    console.error(
-      'release-check: the checkout has changed, so the running stages do not count. Call it again.',
-    );
-    hasCheckoutChanged = true;
-    process.exitCode = 1;
-  }
+  results.push({ ...unit, seconds, code });
 }
 
-/** @type {Map<string, string[] | null>} */
-const changesByTree = new Map();
-
-/**
- * Whether no file that can affect the stage has changed since it passed.
- * @param {Stage} stage
- * @param {Result} pass
- */
-function isUpToDate(stage, pass) {
-  const tested = pass.tree ?? pass.commit;
-  if (!changesByTree.has(tested)) changesByTree.set(tested, changedPaths(tested, tree));
-  return changesByTree.get(tested)?.every((path) => !isAffected(stage, path)) ?? false;
-}
-
-/** @param {Stage[]} stages */
-function getTitle(stages) {
-  /** @param {Stage[]} all */
-  const areChosen = (all) => all.length === stages.length && all.every((stage) => stages.includes(stage));
-  if (areChosen(GATE_STAGES)) return 'gate';
-  const half = HALVES.find((name) => areChosen(GATE_STAGES.filter((stage) => stage.half === name)));
-  return half === undefined ? SELECTION : `${half}'s half`;
-}
-
-/** @param {Stage[]} stages */
-function exitWithSummary(stages) {
-  const all = readResults();
-  const results = dropOutdated(stages, all, isUpToDate);
-  console.log(`\nCommit ${commit}`);
-  for (const stage of stages) {
-    const isOutdated = isComplete(stage, all) && !isComplete(stage, results);
-    if (isOutdated)
-      console.log(`- ${stage.name}: must run again, because files have changed since it passed`);
-    else console.log(describeStage(stage, results).join('\n'));
-  }
-  const complete = stages.filter((stage) => isComplete(stage, results));
-  const failed = stages.filter((stage) => failuresOf(stage, results).length > 0);
-  console.log(`${complete.length} of ${stages.length} stages are complete, ${failed.length} failed`);
-  const { code, text } = getVerdict(stages, results, commit, getTitle(stages));
-  console.log(text);
-  process.exit(values.list && failed.length === 0 ? 0 : (process.exitCode ?? code));
-}
-
-let hasCheckoutChanged = false;
-const isStopped = () => isInterrupted || hasCheckoutChanged;
+/** @type {Result[]} */
+const results = [];
 const values = options();
-if (values.help) {
-  console.log(HELP);
-  process.exit(0);
-}
 const limitMs = durationMs(values.for);
 const lanes = laneCount(values['at-once']);
+const { stages, isReleaseCheck } = chosenStages(values);
+if (values.help || values.list) {
+  console.log(values.help ? HELP : stages.map(({ name }) => name).join('\n'));
+  process.exit(0);
+}
 const startedMs = performance.now();
 const commit = currentCommit();
-const tree = currentTree();
-const earlier = values.since === undefined ? [] : commitsFrom(values.since);
-if (earlier === null) usage(`--since ${values.since}: must be the current commit or one of its ancestors`);
-const wanted = chosenStages(values);
-if (values.restart) forgetResults();
-if (values.list) exitWithSummary(wanted);
+mkdirSync(LOGS, { recursive: true });
 await ensureInstalled();
 await ensureBuilt();
 // Stages that run side by side cannot each install it, because apt-get allows only one process.
 await testBrowser();
-const needsShippedNode = wanted.some(({ half }) => half === 'dashboard');
+const needsShippedNode = stages.some(({ half }) => half === 'dashboard');
 const shippedNode = needsShippedNode ? await findNode(SHIPPED_NODE) : process.execPath;
-const isOver = () => isStopped() || performance.now() - startedMs > limitMs;
-const kept = dropOutdated(
-  wanted,
-  readResults(),
-  (stage, pass) => earlier.includes(pass.commit) || isUpToDate(stage, pass),
+await runInLanes(
+  unitsOf(stages),
+  lanes,
+  runUnit,
+  () => isInterrupted || performance.now() - startedMs > limitMs,
 );
-await runInLanes(openUnits(wanted, kept), lanes, runUnit, isOver);
-console.log(`\nThis call took ${secondsSince(startedMs)} s.`);
-exitWithSummary(wanted);
+const tested = currentCommit() === commit ? commit : 'a checkout that has changed meanwhile';
+const { code, lines } = summaryOf(
+  stages,
+  results,
+  `The ${isReleaseCheck ? 'release check' : 'selection'} of ${tested}`,
+);
+console.log(['', `This call took ${secondsSince(startedMs)} s.`, ...lines].join('\n'));
+process.exit(code);

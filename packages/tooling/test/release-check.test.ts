@@ -4,27 +4,26 @@ import { expect, it } from 'vitest';
 import { createScratchClone } from './scratch-clone.ts';
 
 const STEPS = 'packages/tooling/scripts/steps';
-const SPEC = 'e2e/browser/tree.spec.ts';
-const SERVER = 'apps/server/src/main.ts';
 
-/** Two instant stages. The browser stage fails while its spec contains "broken". */
+/** Instant stages. One fails while the file `state` contains "broken". */
 const STAND_INS = {
   '.gitignore': '.cache\n',
   [`${STEPS}/install.mjs`]: 'export const ensureInstalled = () => {};',
   [`${STEPS}/build.mjs`]: 'export const ensureBuilt = () => {};',
   [`${STEPS}/browser.mjs`]: 'export const testBrowser = () => {};',
   [`${STEPS}/release-stages.mjs`]: `
-    const stage = (name, half, ...args) => ({ name, half, isGate: true, units: 1, arguments: () => args });
-    export const GATE_STAGES = [
-      stage('browser', 'dashboard', 'test-slow.mjs', 'release-browser'),
-      stage('kills', 'server', 'kills.mjs'),
+    const stage = (name, group, script, units = 1) => ({ name, half: 'server', group, units, arguments: () => [script] });
+    export const STAGES = [
+      stage('browser', 'release', 'browser.mjs'),
+      stage('kills', 'release', 'pass.mjs'),
+      stage('wine', 'scheduled', 'pass.mjs'),
+      stage('soak', 'long', 'pass.mjs', 2),
     ];
-    export const stagesNamed = (text) => GATE_STAGES.filter(({ name }) => name.includes(text));`,
-  'test-slow.mjs': `import { readFileSync } from 'node:fs';
-    process.exit(Number(readFileSync('${SPEC}', 'utf8') === 'broken'));`,
-  'kills.mjs': '',
-  [SPEC]: 'working',
-  [SERVER]: '1',
+    export const stagesNamed = (text) => STAGES.filter(({ name }) => name.includes(text));`,
+  'browser.mjs': `import { readFileSync } from 'node:fs';
+    process.exit(Number(readFileSync('state', 'utf8') === 'broken'));`,
+  'pass.mjs': '',
+  state: 'working',
 };
 
 function setUp() {
@@ -39,58 +38,36 @@ function setUp() {
     const ran = stdout.match(/(?<=^== )\w+(?=: started)/gm) ?? [];
     return { status, ran, verdict: stdout.trim().split('\n').at(-1), stdout };
   };
-  const passed = (title = 'gate') => ({
-    status: 0,
-    verdict: `The ${title} has passed at ${clone.git('rev-parse', 'HEAD').slice(0, 8)}.`,
-  });
-  return { ...clone, check, passed };
+  const head = () => clone.git('rev-parse', '--short=8', 'HEAD');
+  return { ...clone, check, head };
 }
 
-it('the release check passes after a fix, and repeats only the stages that the fix can affect', () => {
-  const { commit, check, passed } = setUp();
-  commit('Break a test', { [SPEC]: 'broken' });
-  expect(check()).toMatchObject({ status: 1, ran: ['browser', 'kills'] });
-  commit('Fix the test', { [SPEC]: 'fixed' });
-  const afterFix = check();
-  expect(afterFix).toMatchObject({ ...passed(), ran: ['browser'] });
-  expect(afterFix.stdout).toMatch(/failed at \w+, passed at \w+/);
-  commit('Change the server', { [SERVER]: '2' });
-  expect(check('--list').stdout).toContain('- kills: must run again');
-  expect(check()).toMatchObject({ ...passed(), ran: ['browser', 'kills'] });
+it('the release check runs all blocking stages in each call, and names the command of a failed one', () => {
+  const { commit, check, head } = setUp();
+  commit('Break a test', { state: 'broken' });
+  const failed = check();
+  expect(failed).toMatchObject({ status: 1, ran: ['browser', 'kills'] });
+  expect(failed.stdout).toContain('exit code 1: node browser.mjs');
+  commit('Fix the test', { state: 'fixed' });
+  const verdict = `The release check of ${head()} has passed.`;
+  expect(check()).toMatchObject({ status: 0, ran: ['browser', 'kills'], verdict });
 });
 
-it('the release check exits with 3 until all chosen stages have passed', () => {
-  const { check, passed } = setUp();
-  const verdict = 'The gate has not passed: 2 of its 2 stages must still run.';
+it('the other stages run on request, and no selection is called the release check', () => {
+  const { check, head } = setUp();
+  const passed = { status: 0, verdict: `The selection of ${head()} has passed.` };
+  expect(check('--scheduled')).toMatchObject({ ...passed, ran: ['wine'] });
+  expect(check('--long')).toMatchObject({ ...passed, ran: ['soak', 'soak'] });
+  expect(check('--only', 'wine', '--only', 'kills')).toMatchObject({ ...passed, ran: ['wine', 'kills'] });
+  expect(check('--part', '2/2')).toMatchObject({ ...passed, ran: ['kills'] });
+  expect(check('--list')).toMatchObject({ status: 0, stdout: 'browser\nkills\n' });
+  expect([check('--part', '3/3').status, check('--only', 'wine', '--only', 'typo').status]).toEqual([2, 2]);
+});
+
+it('the verdict says if stages did not run, or files were not committed', () => {
+  const { write, check, head } = setUp();
+  const verdict = `The release check of ${head()} has not passed: 0 of its 2 stages failed, and 2 did not finish.`;
   expect(check('--for', '0m')).toMatchObject({ status: 3, ran: [], verdict });
-  expect(check('--list')).toMatchObject({ status: 0, ran: [], verdict });
-  expect(check('--part', '3/3').status).toBe(2);
-  expect(check('--half', 'dashboard')).toMatchObject({ ...passed("dashboard's half"), ran: ['browser'] });
-  expect(check()).toMatchObject({ ...passed(), ran: ['kills'] });
-});
-
-it('--since postpones the repeats, but cannot make the gate pass', () => {
-  const { commit, check } = setUp();
-  check('--only', 'kills');
-  commit('Change the server', { [SERVER]: '2' });
-  expect(check('--since', 'HEAD~')).toMatchObject({ status: 3, ran: ['browser'] });
-});
-
-it('a result with uncommitted changes counts only for exactly those files', () => {
-  const { write, commit, git, check, passed } = setUp();
   write({ 'untracked.ts': '1' });
-  expect(check()).toMatchObject({ status: 3, ran: ['browser', 'kills'] });
-  write({ 'untracked.ts': '2' });
-  expect(check()).toMatchObject({ status: 3, ran: ['browser', 'kills'] });
-  expect(git('status', '--porcelain')).toBe('?? untracked.ts');
-  commit('Add a file');
-  expect(check()).toMatchObject({ ...passed(), ran: [] });
-});
-
-it('a moved file affects the stages of both of its paths', () => {
-  const { commit, git, check } = setUp();
-  check();
-  git('mv', SERVER, 'e2e/browser/main.spec.ts');
-  commit('Move a file');
-  expect(check().ran).toEqual(['browser', 'kills']);
+  expect(check().verdict).toBe(`The release check of ${head()} with changes has passed.`);
 });

@@ -9,7 +9,7 @@ async function course(names: string[], ends: string[], overAfterEnds = ends.leng
     stage: {
       name,
       half: 'server' as const,
-      isGate: true,
+      group: 'release' as const,
       units: 1,
       runsAlone: name === 'alone',
       arguments: () => [],

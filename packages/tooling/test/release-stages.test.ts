@@ -1,29 +1,28 @@
 import { expect, it } from 'vitest';
-import { GATE_STAGES, LONG_STAGES, stagesNamed } from '../scripts/steps/release-stages.mjs';
+import { STAGES, stagesNamed } from '../scripts/steps/release-stages.mjs';
 
-it('the gate runs each of its commands once, and has no soak', () => {
-  const commands = GATE_STAGES.map((stage) => JSON.stringify([stage.arguments(1), stage.environment?.(1)]));
+const fixed = STAGES.filter(({ group }) => group !== 'long');
+
+it('the fixed stages run each command once, and have no soak', () => {
+  const commands = fixed.map((stage) => JSON.stringify([stage.arguments(1), stage.environment?.(1)]));
   expect(new Set(commands).size).toBe(commands.length);
-  expect(GATE_STAGES.filter(({ units }) => units !== 1)).toEqual([]);
+  expect(fixed.filter(({ units }) => units !== 1)).toEqual([]);
   expect(commands.filter((command) => /"(soak|memory|recipes)"/.test(command))).toEqual([]);
 });
 
 it.each([false, true])('--only finds each stage once by its name, with --long: %s', (isLong) => {
-  for (const { name } of [...GATE_STAGES, ...LONG_STAGES])
+  for (const { name } of STAGES)
     expect(
       stagesNamed(name, isLong).filter((each) => each.name === name),
       name,
     ).toHaveLength(1);
 });
 
-it('a part of a name selects long forms without --long only if the gate has no such stage', () => {
-  const forms = (text: string): boolean[] => [
-    ...new Set(stagesNamed(text, false).map(({ isGate }) => isGate)),
-  ];
-  expect([forms('simulator'), forms('no false alarm'), forms('no such stage')]).toEqual([
-    [true],
-    [false],
+it('a part of a name selects long forms without --long only if no fixed form matches', () => {
+  const groups = (text: string) => [...new Set(stagesNamed(text, false).map(({ group }) => group))].sort();
+  expect([groups('simulator'), groups('no false alarm'), groups('no such stage')]).toEqual([
+    ['release', 'scheduled'],
+    ['long'],
     [],
   ]);
-  expect([stagesNamed('', false), stagesNamed('', true)]).toEqual([GATE_STAGES, LONG_STAGES]);
 });

@@ -17,13 +17,21 @@ it('the release check uses the Node.js of the image and of the archives', () => 
   for (const versions of [ofImage, ofArchives]) expect([...new Set(versions)]).toEqual([SHIPPED_NODE]);
 });
 
-it('a release waits for every part of the release check', () => {
+it('a release waits for the whole release check', () => {
   const { jobs } = parse(text('.github/workflows/release.yml'));
   expect(jobs.release.needs).toContain('gate');
-  const { strategy, steps } = parse(text(jobs.gate.uses.replace('./', ''))).jobs.part;
-  const parts: string[] = strategy.matrix.part;
+  const { steps } = parse(text(jobs.gate.uses.replace('./', ''))).jobs.check;
+  expect(steps).toContainEqual({ run: 'npm run release-check' });
+});
+
+it.each([
+  ['scheduled', '--scheduled'],
+  ['long', '--long'],
+])('the job "%s" runs every part of its stages on a schedule', (job, flag) => {
+  const { on, jobs } = parse(text('.github/workflows/scheduled.yml'));
+  const parts: string[] = jobs[job].strategy.matrix.part;
+  expect(on.schedule).toHaveLength(1);
   expect(parts).toEqual(parts.map((_, index) => `${index + 1}/${parts.length}`));
-  expect(steps).toContainEqual({
-    run: expect.stringMatching(/^npm run release-check -- --part \$\{\{ matrix\.part \}\}$/),
-  });
+  const command = new RegExp(`^npm run release-check -- ${flag} .*--part \\$\\{\\{ matrix\\.part \\}\\}`);
+  expect(jobs[job].steps).toContainEqual(expect.objectContaining({ run: expect.stringMatching(command) }));
 });

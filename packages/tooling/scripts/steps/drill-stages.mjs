@@ -13,7 +13,7 @@ const PARTS = Array.from({ length: 12 }, (_, at) => `${at + 1}/12`);
 /**
  * Creates the stages that check every drill. They are split, so that a failure does not repeat them all.
  * @param {string} name
- * @param {'gate' | 'long'} form
+ * @param {'fixed' | 'long'} form
  * @param {string[]} args
  */
 function allDrills(name, form, ...args) {
@@ -33,17 +33,17 @@ const SOAK_SECONDS = process.env.VIVARIUM_SOAK_SECONDS ?? '3600';
 const loadDrills = (server, ...more) => check('--server', server, ...more, ...LOAD_DRILLS);
 
 /**
- * The stages of the release check that stage incidents on real servers.
+ * The stages that stage incidents on real servers.
  * @type {import('./release-types.ts').StageDefinition[]}
  */
 export const DRILL_STAGES = [
-  ...allDrills('drills, all commands allowed', 'gate'),
-  // In the gate, one `doctor` of each drill has only `srvr`.
+  ...allDrills('drills, all commands allowed', 'fixed'),
+  // In the fixed form, one `doctor` of each drill has only `srvr`.
   ...allDrills("drills, Apache's default whitelist", 'long', '--whitelist', 'srvr', '--allow-unchecked'),
-  { name: 'drills on Apache 3.6.4', gate: loadDrills('3.6.4', 'zxid-rollover') },
-  { name: 'drills on Apache 3.4.14', gate: loadDrills('3.4.14', '--allow-unchecked', 'zxid-rollover') },
-  { name: 'drills on our members', gate: loadDrills('vivarium') },
-  { name: 'procedures of the manual, and changes of members', gate: drills('follow') },
+  { name: 'drills on Apache 3.6.4', fixed: loadDrills('3.6.4', 'zxid-rollover') },
+  { name: 'drills on Apache 3.4.14', fixed: loadDrills('3.4.14', '--allow-unchecked', 'zxid-rollover') },
+  { name: 'drills on our members', fixed: loadDrills('vivarium') },
+  { name: 'procedures of the manual, and changes of members', fixed: drills('follow') },
   { name: 'level heap on a busy tree', long: drills('memory') },
   ...['healthy', 'demo', 'kafka'].map((name) => ({
     name: `no false alarm: ${name}`,

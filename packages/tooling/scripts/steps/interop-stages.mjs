@@ -5,10 +5,10 @@ const shortForm = (suite) => ({ arguments: () => ['packages/tooling/scripts/inte
 /** @param {string} suite */
 const longForm = (suite) => ({ arguments: () => [...shortForm(suite).arguments(), '--release'] });
 /** @param {string} suite */
-const bothForms = (suite) => ({ gate: shortForm(suite), long: longForm(suite) });
+const bothForms = (suite) => ({ fixed: shortForm(suite), long: longForm(suite) });
 
 /**
- * Runs the long form of a suite with the gate's fixed seed; the long check takes a fresh one, and more rounds.
+ * Runs the long form of a suite with the fixed seed; `--long` takes a fresh one, and more rounds.
  * @param {string} suite
  * @param {string} variable
  */
@@ -18,7 +18,7 @@ function seeded(suite, variable, more = {}) {
     ...longForm(suite),
     environment: (seed) => ({ [variable]: `${seed}`, VIVARIUM_TEST_SCALE: scale, ...more }),
   });
-  return { gate: form('1'), long: form('5') };
+  return { fixed: form('1'), long: form('5') };
 }
 
 /** These set-ups measure outages, or watch elections that last only milliseconds. */
@@ -34,7 +34,7 @@ const kills = (setUps) => seeded('failover: kills', 'VIVARIUM_KILL_SEED', { VIVA
 function forApplications(name, suite, kinds) {
   return kinds.map((kind) => ({
     name: `${name}: ${kind}`,
-    gate: { ...longForm(suite), environment: () => ({ VIVARIUM_APPLICATIONS: kind }) },
+    fixed: { ...longForm(suite), environment: () => ({ VIVARIUM_APPLICATIONS: kind }) },
   }));
 }
 
@@ -43,34 +43,35 @@ function forApplications(name, suite, kinds) {
  * @param {string[]} suites
  */
 const plainSuites = (...suites) =>
-  suites.map((suite) => ({ name: `interop: ${suite}`, gate: shortForm(suite) }));
+  suites.map((suite) => ({ name: `interop: ${suite}`, fixed: shortForm(suite) }));
 
 /**
- * The interop suites in the dashboard's half of the release check.
+ * The interop suites in the dashboard's half.
  * @type {StageDefinition[]}
  */
 export const DASHBOARD_SUITES = [
   {
     name: 'modes and failovers on common set-ups',
     runsAlone: true,
-    gate: longForm('failover: common set-ups'),
+    fixed: longForm('failover: common set-ups'),
   },
-  { name: 'pods, watched in every way to connect', runsAlone: true, gate: longForm('failover: pods') },
+  { name: 'pods, watched in every way to connect', runsAlone: true, fixed: longForm('failover: pods') },
   {
     name: 'a real Kubernetes, from a laptop and with the chart',
     runsAlone: true,
-    gate: longForm('kubernetes'),
+    fixed: longForm('kubernetes'),
   },
-  { name: 'interop: kubectl logins', gate: longForm('kubectl logins') },
-  { name: 'interop: routes', gate: longForm('routes') },
-  { name: 'interop: jump host', gate: longForm('jump host') },
+  { name: 'interop: kubectl logins', fixed: longForm('kubectl logins') },
+  { name: 'interop: storm', fixed: longForm('storm') },
+  { name: 'interop: routes', fixed: longForm('routes') },
+  { name: 'interop: jump host', fixed: longForm('jump host') },
   { name: 'dashboards behind slow links', runsAlone: true, ...bothForms('slow links') },
   {
     name: 'a first read behind a slow link',
     runsAlone: true,
-    gate: longForm('first read over a narrow link'),
+    fixed: longForm('first read over a narrow link'),
   },
-  { name: 'interop: cut follower', runsAlone: true, gate: longForm('cut follower') },
+  { name: 'interop: cut follower', runsAlone: true, fixed: longForm('cut follower') },
   ...forApplications("verdicts beside an application's own", 'verdicts', [
     'patroni',
     'kafka',
@@ -84,16 +85,20 @@ export const DASHBOARD_SUITES = [
     runsAlone: true,
     ...seeded('failover: sentences', 'VIVARIUM_KILL_SEED'),
   },
-  { name: 'kill -9 of a dashboard that writes', ...seeded('dashboard kill -9', 'VIVARIUM_KILL_SEED') },
+  {
+    name: 'kill -9 of a dashboard that writes',
+    blocksRelease: true,
+    ...seeded('dashboard kill -9', 'VIVARIUM_KILL_SEED'),
+  },
   {
     name: 'the page shows what is stored',
     ...seeded('live walk', 'VIVARIUM_WALK_SEED'),
-    gate: shortForm('live walk'),
+    fixed: shortForm('live walk'),
   },
-  { name: 'a value of 5 MB', gate: shortForm('large value') },
-  { name: 'large writes to members with different limits', gate: shortForm('member limits') },
+  { name: 'a value of 5 MB', fixed: shortForm('large value') },
+  { name: 'large writes to members with different limits', fixed: shortForm('member limits') },
   { name: 'clean-up among locks in use', ...bothForms('clean-up') },
-  { name: 'outages ended by the procedures of the manual', gate: longForm('recovery drills') },
+  { name: 'outages ended by the procedures of the manual', fixed: longForm('recovery drills') },
   ...forApplications('outage of a real application', 'applications', [
     'dubbo',
     'patroni',
@@ -103,9 +108,9 @@ export const DASHBOARD_SUITES = [
     'solr',
     'hbase',
   ]),
-  // In the gate, "Node 26" runs this suite.
+  // Without `--long`, "Node 26" runs this suite.
   { name: 'other platforms: Firefox', long: longForm('Firefox') },
-  // The gate's stages of drills include the five of this suite.
+  // The fixed stages of drills include the five of this suite.
   { name: 'interop: drills', long: longForm('drills') },
   ...plainSuites(
     'audit-addresses',
@@ -132,20 +137,25 @@ export const DASHBOARD_SUITES = [
  */
 export const SERVER_SUITES = [
   { name: 'elections beside voters that cannot follow', runsAlone: true, ...bothForms('stray voters') },
-  { name: 'kill -9 of an embedded ensemble', gate: longForm('embedded kill -9') },
-  { name: 'kill -9 of one server', gate: longForm('kill -9'), long: { ...longForm('kill -9'), units: 5 } },
-  { name: 'mixed ensembles, leaders killed', gate: longForm('mixed ensembles') },
+  { name: 'kill -9 of an embedded ensemble', blocksRelease: true, fixed: longForm('embedded kill -9') },
+  {
+    name: 'kill -9 of one server',
+    blocksRelease: true,
+    fixed: longForm('kill -9'),
+    long: { ...longForm('kill -9'), units: 5 },
+  },
+  { name: 'mixed ensembles, leaders killed', blocksRelease: true, fixed: longForm('mixed ensembles') },
   { name: 'real processes, faults under load', ...bothForms('ensemble faults') },
   ...['rolling replacement', 'rolling replacement 3.4'].map((name) => ({ name, ...bothForms(name) })),
   { name: 'our client over restarts of its server', ...bothForms('client restarts') },
-  { name: 'Kafka on the embedded ensemble', gate: longForm('kafka') },
-  { name: 'tests of the Go client', runsAlone: true, gate: longForm('go-zk') },
+  { name: 'Kafka on the embedded ensemble', fixed: longForm('kafka') },
+  { name: 'tests of the Go client', runsAlone: true, fixed: longForm('go-zk') },
   ...['WebKit', 'wine', 'workflow'].map((suite) => ({
     name: `other platforms: ${suite}`,
-    gate: longForm(suite),
+    fixed: longForm(suite),
   })),
-  { name: 'the Helm chart', gate: longForm('chart') },
-  { name: 'backups to S3', gate: longForm('backups to S3') },
+  { name: 'the Helm chart', fixed: longForm('chart') },
+  { name: 'backups to S3', fixed: longForm('backups to S3') },
   { name: 'verdict on damaged folders', ...seeded('damaged folders', 'VIVARIUM_DAMAGE_SEED') },
   // CI runs the short forms of these two.
   { name: "one random script on Apache's server and ours", long: longForm('differential') },

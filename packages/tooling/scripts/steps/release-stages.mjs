@@ -1,4 +1,4 @@
-// The tests that take too long for CI. A stage has a form for the gate, a form for `--long`, or both. A form is one
+// The tests that take too long for CI. A stage has a form with a fixed seed, a form for `--long`, or both. A form is one
 // command, and each run of it is a unit. release-types.ts explains the fields.
 import { DRILL_STAGES } from './drill-stages.mjs';
 import { DASHBOARD_SUITES, SERVER_SUITES } from './interop-stages.mjs';
@@ -25,11 +25,11 @@ const otherNode = (...args) => command(`${HERE}/other-node.mjs`, ...args);
 const range = (first, count) => `${first}..${first + count - 1}`;
 
 /**
- * Runs a command once in the gate, and `units` times in the long check.
+ * Runs a command once with the fixed seed, and `units` times with `--long`.
  * @param {number} units
  * @param {Form} form
  */
-const repeated = (units, form) => ({ gate: form, long: { ...form, units } });
+const repeated = (units, form) => ({ fixed: form, long: { ...form, units } });
 
 /** @type {(members: number, observers: number, seedsPerUnit: number, ...more: string[]) => Form} */
 function sim(members, observers, seedsPerUnit, ...more) {
@@ -87,8 +87,8 @@ function onApache(file, runs) {
 
 /** @type {StageDefinition[]} */
 const SIMULATOR_STAGES = [
-  // This has the pinned seeds, and stands in the gate for the next four stages.
-  { name: 'simulator, all ensembles with fixed seeds', gate: command(SIM, '--swarm') },
+  // This has the pinned seeds, and stands in the release check for the next four stages.
+  { name: 'simulator, all ensembles with fixed seeds', blocksRelease: true, fixed: command(SIM, '--swarm') },
   {
     name: 'simulator, all ensembles with fresh seeds',
     long: { arguments: (seed) => [SIM, '--swarm', '--origin', `${seed}`] },
@@ -98,7 +98,7 @@ const SIMULATOR_STAGES = [
   { name: 'simulator, five members and an observer', long: { ...sim(5, 1, 10), units: 100 } },
   { name: 'simulator, changing members', ...repeated(50, sim(3, 2, 20, '--reconfig')) },
   { name: 'simulator, handing over leadership', ...repeated(50, sim(3, 1, 20, '--hand-over')) },
-  // In the gate, "long unit tests" looks for the planted bugs that have a recorded seed.
+  // Without `--long`, "long unit tests" looks for the planted bugs that have a recorded seed.
   {
     name: 'planted bugs',
     long: { arguments: (seed) => [...FROM_SOURCE, `${HERE}/hunt-planted-bugs.mjs`, `${seed}`, HUNT_SEEDS] },
@@ -128,7 +128,7 @@ const RANDOM_STAGES = [
   { name: 'hostile clients of a member', long: storm('storm-of-frames') },
   { name: 'hostile strangers on the ports between members', long: storm('quorum-strangers') },
   { name: 'impostors around a member', long: storm('quorum-impostors') },
-  // In the gate, "interop: fuzz" runs the same fuzzer.
+  // Without `--long`, "interop: fuzz" runs the same fuzzer.
   {
     name: 'hostile frames on a server of its own',
     long: {
@@ -141,7 +141,23 @@ const RANDOM_STAGES = [
 // Stages start in this order. Those that only compute are neighbours, so that they rarely slow a stage with timeouts.
 /** @type {StageDefinition[]} */
 const DASHBOARD_STAGES = [
-  { name: 'browser tests beyond those of CI', runsAlone: true, gate: slowTests('release-browser') },
+  {
+    name: 'browser tests beyond those of CI',
+    blocksRelease: true,
+    runsAlone: true,
+    fixed: slowTests('release-browser'),
+  },
+  // CI runs these two on the oldest Node.js.
+  { name: 'stored data of earlier releases', blocksRelease: true, fixed: vitest('e2e/released/') },
+  {
+    name: 'safe defaults',
+    blocksRelease: true,
+    fixed: vitest(
+      ...['auth/access', 'main/guards', 'writes/acl', 'writes/guard'].map(
+        (each) => `apps/server/test/${each}/`,
+      ),
+    ),
+  },
   {
     name: 'outages as clients measure them',
     runsAlone: true,
@@ -153,37 +169,51 @@ const DASHBOARD_STAGES = [
   ...['first', 'rest', 'outage', 'old', 'dump'].map((cell) => ({
     name: `cost of watching large applications: ${cell}`,
     runsAlone: cell === 'first' || cell === 'outage',
-    gate: command(...FROM_SOURCE, 'e2e/bench/run.ts', 'watching', '--cells', cell),
+    fixed: command(...FROM_SOURCE, 'e2e/bench/run.ts', 'watching', '--cells', cell),
   })),
   ...DRILL_STAGES,
   ...DASHBOARD_SUITES,
-  { name: "simulator, the dashboard's observer", gate: observer(50), long: { ...observer(250), units: 8 } },
+  {
+    name: "simulator, the dashboard's observer",
+    blocksRelease: true,
+    fixed: observer(50),
+    long: { ...observer(250), units: 8 },
+  },
   {
     name: 'simulator, Failover, Activity and Health',
-    gate: incidents(500),
+    blocksRelease: true,
+    fixed: incidents(500),
     long: { ...incidents(250), units: 8 },
   },
   {
     name: 'bulk writes against a second client',
-    gate: secondWriter(20),
+    blocksRelease: true,
+    fixed: secondWriter(20),
     long: { ...secondWriter(100), units: 5 },
   },
-  { name: 'undo after lost replies and kills', gate: undoAfterFaults(22), long: undoAfterFaults(500) },
+  {
+    name: 'undo after lost replies and kills',
+    blocksRelease: true,
+    fixed: undoAfterFaults(22),
+    long: undoAfterFaults(500),
+  },
   {
     name: 'undo under the settings of servers',
-    gate: onApache('apps/server/test/writes/faults/undo-under-settings', 200),
+    blocksRelease: true,
+    fixed: onApache('apps/server/test/writes/faults/undo-under-settings', 200),
   },
-  { name: 'quota forecasts', gate: onApache('apps/server/test/writes/plans/quota-forecast', 200) },
+  { name: 'quota forecasts', fixed: onApache('apps/server/test/writes/plans/quota-forecast', 200) },
   {
     name: 'confirmation of each kind of large write',
-    gate: onApache('apps/server/test/writes/znodes/member-limits', 1),
+    fixed: onApache('apps/server/test/writes/znodes/member-limits', 1),
   },
   {
     name: 'writes through starts and reloads',
-    gate: onApache('apps/server/test/http/dispatcher/reloads', 50),
+    fixed: onApache('apps/server/test/http/dispatcher/reloads', 50),
   },
   {
     name: 'bulk writes on a failing disk',
+    blocksRelease: true,
     ...repeated(2, {
       ...vitest('apps/server/test/writes/plans/failing-disk'),
       environment: (seed) => ({ VIVARIUM_PLAN_SEED: `${seed}`, VIVARIUM_DISK_STRIDE: '1' }),
@@ -200,11 +230,11 @@ const DASHBOARD_STAGES = [
 
 /** @type {StageDefinition[]} */
 const SERVER_STAGES = [
-  { name: 'long unit tests', runsAlone: true, gate: slowTests('release') },
+  { name: 'long unit tests', runsAlone: true, fixed: slowTests('release') },
   {
     name: 'random unit tests in full',
     runsAlone: true,
-    gate: {
+    fixed: {
       ...vitest(
         '--tagsFilter=!release',
         ...unitTests(/from '(?:fast-check|.*\/harness\/runs\.ts|\.\/storm\.ts)'/).flat(),
@@ -212,11 +242,11 @@ const SERVER_STAGES = [
       environment: () => ({ VIVARIUM_TEST_SCALE: '3' }),
     },
   },
-  // The gate tries only the newest Node.js beside its own, and repeats only the unit tests of `npm test` there.
+  // The fixed form tries only the newest Node.js beside its own, and repeats only the unit tests of `npm test` there.
   {
     name: 'Node 26',
     runsAlone: true,
-    gate: { ...otherNode('26', ...QUICK_PROJECTS), environment: () => ({ VIVARIUM_TEST_SCALE: '0.2' }) },
+    fixed: { ...otherNode('26', ...QUICK_PROJECTS), environment: () => ({ VIVARIUM_TEST_SCALE: '0.2' }) },
     long: otherNode('26'),
   },
   ...['22', '24'].map((major) => ({ name: `Node ${major}`, runsAlone: true, long: otherNode(major) })),
@@ -231,17 +261,14 @@ const HALVES = [
   ['server', SERVER_STAGES],
 ];
 
-/** @type {(form: 'gate' | 'long') => Stage[]} */
-function stagesIn(form) {
-  return HALVES.flatMap(([half, stages]) =>
-    stages.flatMap(({ name, runsAlone = false, [form]: fields }) =>
-      fields === undefined ? [] : { name, half, runsAlone, isGate: form === 'gate', units: 1, ...fields },
-    ),
-  );
-}
-
-export const GATE_STAGES = stagesIn('gate');
-export const LONG_STAGES = stagesIn('long');
+/** @type {Stage[]} */
+export const STAGES = HALVES.flatMap(([half, stages]) =>
+  stages.flatMap(({ name, runsAlone = false, blocksRelease, fixed, long }) => {
+    /** @type {(group: Stage['group'], form?: Form) => Stage[]} */
+    const inForm = (group, form) => (form ? [{ name, half, runsAlone, group, units: 1, ...form }] : []);
+    return [...inForm(blocksRelease ? 'release' : 'scheduled', fixed), ...inForm('long', long)];
+  }),
+);
 
 /**
  * Returns the stages whose name contains `text`, in the wanted form. A stage that lacks this form is included if `text`
@@ -250,8 +277,9 @@ export const LONG_STAGES = stagesIn('long');
  * @param {boolean} isLong
  */
 export function stagesNamed(text, isLong) {
-  const forms = isLong ? [LONG_STAGES, GATE_STAGES] : [GATE_STAGES, LONG_STAGES];
-  const [wanted = [], others = []] = forms.map((stages) => stages.filter(({ name }) => name.includes(text)));
+  const named = STAGES.filter(({ name }) => name.includes(text));
+  const wanted = named.filter(({ group }) => (group === 'long') === isLong);
+  const others = named.filter((stage) => !wanted.includes(stage));
   /** @param {Stage} stage */
   const isExact = ({ name }) => name === text;
   if (wanted.length === 0) return others;

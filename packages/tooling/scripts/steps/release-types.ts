@@ -1,6 +1,6 @@
-/** The command of a stage, in the gate or with `--long`. */
+/** The command of a stage, with a fixed seed or with `--long`. */
 export interface Form {
-  /** Number of passed runs of the command that make the stage complete; 1 by default. */
+  /** Number of runs of the command, each with a seed of its own; 1 by default. */
   readonly units?: number;
   /** Returns the command-line arguments for `node`. */
   arguments(seed: number): readonly string[];
@@ -11,16 +11,17 @@ export interface StageDefinition {
   readonly name: string;
   /** Set if the stage grades times, or needs all cores. */
   readonly runsAlone?: boolean;
-  readonly gate?: Form;
+  /** Set if a release waits for its fixed form. All other forms run on a schedule. */
+  readonly blocksRelease?: boolean;
+  readonly fixed?: Form;
   readonly long?: Form;
 }
 
-/** A stage of the release check in one of its two forms. */
+/** A stage in one of its two forms. */
 export interface Stage extends Form, Pick<StageDefinition, 'name' | 'runsAlone'> {
-  /** The server's half also has the client, the shell, the files, and what concerns the whole package. */
+  /** The dashboard's stages run on the Node.js that it ships with. The server's also cover the whole package. */
   readonly half: 'dashboard' | 'server';
-  /** False for the form that `--long` runs. */
-  readonly isGate: boolean;
+  readonly group: 'release' | 'scheduled' | 'long';
   readonly units: number;
 }
 
@@ -29,15 +30,7 @@ export interface Unit {
   readonly seed: number;
 }
 
-/** One run of one unit. */
-export interface Result {
-  readonly stage: string;
-  /** A result without this field is that of a long form. */
-  readonly isGate?: boolean;
-  readonly seed: number;
-  readonly commit: string;
-  /** The Git tree of the tested files, including uncommitted changes. Without it, the commit stands for the files. */
-  readonly tree?: string;
+export interface Result extends Unit {
   readonly seconds: number;
   readonly code: number;
 }
