@@ -339,6 +339,7 @@ it('warns of each value that an import would break, as the editor does', async (
     valid: ['{"a": 1}', '{"a": 2}', undefined],
     text: ['on', '{', undefined],
     'new.yml': [null, 'a: [', 'badSyntax'],
+    'spring.xml': [null, 'classpath:spring/h2.xml', undefined],
   } as const;
   await zk.create('/syntax', '');
   for (const [name, [old]] of Object.entries(values))
