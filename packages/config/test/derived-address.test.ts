@@ -1,7 +1,7 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: the samples contain placeholders
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import {
   chosenText,
@@ -15,7 +15,10 @@ import {
 function saved(files: Record<string, string>): string {
   const folder = mkdtempSync(join(tmpdir(), 'derived-address-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
-  for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
+  for (const [name, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, name)), { recursive: true });
+    writeFileSync(join(folder, name), text);
+  }
   return folder;
 }
 
@@ -173,4 +176,52 @@ it.each([
   ['<zookeeper from_zk="/servers"/>', 'enter the value directly'],
 ])('names the cause when it refuses %j', async (text, message) => {
   await expect(messagesOf({ file: text })).rejects.toThrow(message);
+});
+
+it.each([
+  'zk.host=zk\nzk.port=2\ndubbo.registry.address=${zk.host}:${zk.port}',
+  'zookeeper.connect=${zk.host}:2\nzk.host=zk',
+  'zk.host=zk\nshop.zookeeper.address=${zk.host}:2',
+])('takes a well-known key for a variable if the address uses it: %j', async (text) => {
+  expect(await messagesOf({ file: text })).toEqual([
+    expect.stringContaining('using zk:2, based on the variable zk.host'),
+  ]);
+});
+
+const node = (host: string, attributes = ''): string => `<node${attributes}><host>${host}</host></node>`;
+const section = (content: string, attributes = ''): string =>
+  `<clickhouse><zookeeper${attributes}>${content}</zookeeper></clickhouse>`;
+const MAIN = section(`${node('a')}${node('b')}<root>/ch</root>`);
+
+it.each([
+  ['c:2181', { 'config.d/zk.xml': section(node('c'), ' replace="replace"') }],
+  ['c:2181,b:2181/ch', { 'config.d/zk.xml': section(node('c')) }],
+  ['a:2181,b:2181,c:2181/ch', { 'conf.d/zk.conf': section(node('c', ' index="3"')) }],
+  ['b:2181', { 'config.d/zk.xml': section('<node remove="1"/><root remove="1"/>') }],
+  ['c:2181', { 'config.d/zk.yaml': 'zookeeper:\n  - "@replace": replace\n  - node:\n      host: c' }],
+  ['c:2181', { 'config.xml': '<yandex/>', 'config.d/zk.xml': section(node('c')) }],
+  ['c:2181', { 'config.xml': includes('none.xml'), 'config.d/zk.xml': section(node('c')) }],
+  [
+    'a:2181,b:2181/2',
+    {
+      'config.d/2.xml': section('<root>/2</root>'),
+      'config.d/1.xml': section('<root>/1</root>'),
+      'config.d/3.xml.bak': section('<root>/3</root>'),
+      'config.d/.4.xml': section(node('hidden')),
+    },
+  ],
+])('merges ClickHouse’s overrides to %s: %j', async (address, files) => {
+  const [message] = await messagesOf({ 'config.xml': MAIN, ...files });
+  expect(message).toMatch(new RegExp(`using ${address}, based on the file conf(ig)?\\.d`));
+});
+
+it.each([
+  ['ZOOKEEPER_HOST=zk\nZOOKEEPER_PORT=2', 'zk:2'],
+  ['zk.port=2\nzk.host=a,b', 'a:2,b:2'],
+  ['druid.zk.service.host=zk:2', 'zk:2'],
+  ['high-availability: zookeeper\nhigh-availability.zookeeper.quorum: zk:2', 'zk:2'],
+  ['clusterName=a\nmetadataStoreUrl=zk:a:2,b:2/pulsar', 'a:2,b:2/pulsar'],
+  ['clusterName=a\nmetadataStoreUrl=etcd:http://a:2379', null],
+])('reads %j as %s', async (text, connect) => {
+  expect(await readPastedConnection(text, false)).toMatchObject({ connect, skipped: [] });
 });

@@ -162,9 +162,10 @@ export function elementsOfYaml(value: unknown, place: string): XmlElement[] {
       name,
       place,
       attributes: Object.fromEntries(
-        Object.entries(each ?? {}).flatMap(([key, text]) =>
-          key.startsWith('@') ? [[key.slice(1), String(text)]] : [],
-        ),
+        [each]
+          .flat()
+          .flatMap((part) => Object.entries(part ?? {}))
+          .flatMap(([key, text]) => (key.startsWith('@') ? [[key.slice(1), String(text)]] : [])),
       ),
       children: elementsOfYaml(each, place),
       text: typeof each === 'string' ? each : '',

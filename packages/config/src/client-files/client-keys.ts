@@ -63,6 +63,8 @@ const SPELLINGS = new Map<string, string>([
   ['zkhost', 'connect'],
   ['zkdigestusername', 'digest.user'],
   ['zkdigestpassword', 'digest.password'],
+  // Pulsar
+  ['metadatastoreurl', 'connect'],
   // Spring, Dubbo
   ['spring.cloud.zookeeper.connect.string', 'connect'],
   ['spring.cloud.zookeeper.connectstring', 'connect'],
@@ -81,24 +83,58 @@ const CONCERNS_FLAGS = /^zookeeper\.(?:ssl\.(?!quorum)|sasl\.client|client\.|con
 
 /** A key under which an application may keep its address, such as `registry.zookeeper.connect-string`. */
 const OWN_ADDRESS_KEY =
-  /(?:(?:^|\.)(?:zookeeper|zk|curator)\.?(?:client\.|config\.)?(?:connect(?:ion)?(?:\.?string)?|address|addr|hosts?|servers?|url|quorum|list|server\.?lists)|^(?:(?:elasticjob\.)?reg\.?center\.)?server\.?lists)$/;
+  /(?:(?:^|\.)(?:zookeeper|zk|curator)\.?(?:client\.|config\.|service\.)?(?:connect(?:ion)?(?:\.?string)?|address|addr|hosts?|servers?|url|quorum|list|server\.?lists)|^(?:(?:elasticjob\.)?reg\.?center\.)?server\.?lists)$/;
 
 /** The members' own list, as container images take it. */
 const QUORUM_PORTS = /:\d{4,}:\d{4,}/;
+
+/** Without a port, the value may be only a part of the address. */
+const isOwnAddress = ({ key, value }: WrittenSetting): boolean =>
+  (OWN_ADDRESS_KEY.test(spellingOf(key)) || /^zookeeper:\/\//i.test(value)) &&
+  /:\d|\$\{/.test(value) &&
+  !QUORUM_PORTS.test(value);
 
 /** Returns the address under an application's own key, if no well-known key has one. @throws ConfigError */
 function ownAddressOf(written: readonly WrittenSetting[]): WrittenSetting | undefined {
   if (written.some(({ key, value }) => value !== '' && SPELLINGS.get(spellingOf(key)) === 'connect'))
     return undefined;
-  // Without a port, the value may be only a part of the address.
-  const found = [...new Map(written.map((each) => [each.key, each])).values()].filter(
-    ({ key, value }) =>
-      (OWN_ADDRESS_KEY.test(spellingOf(key)) || /^zookeeper:\/\//i.test(value)) &&
-      /:\d|\$\{/.test(value) &&
-      !QUORUM_PORTS.test(value),
-  );
+  const found = [...new Map(written.map((each) => [each.key, each])).values()].filter(isOwnAddress);
   requireOneAddress(found.map(({ key, value }) => [key, value]));
   return found[0];
+}
+
+/** Leaves out a key such as `zk.host` if it is only a variable in the address under another key. */
+function withoutAddressParts(written: readonly WrittenSetting[]): WrittenSetting[] {
+  const isKnown = ({ key }: WrittenSetting): boolean => SPELLINGS.get(spellingOf(key)) === 'connect';
+  const derived = written.filter(({ steps }) => steps !== undefined);
+  const isPartOf = (part: WrittenSetting, whole: WrittenSetting): boolean =>
+    whole.key !== part.key &&
+    stepsOf([whole]).some(({ kind, name }) => kind === 'variable' && name === part.key) &&
+    (isKnown(whole) || (isOwnAddress(whole) && !/:\d/.test(part.value)));
+  return written.filter((part) => !isKnown(part) || !derived.some((whole) => isPartOf(part, whole)));
+}
+
+/** Joins a pair such as ZK_HOST and ZK_PORT, and reads Pulsar's URL, which may name another kind of store. */
+function withWholeAddresses(written: readonly WrittenSetting[]): WrittenSetting[] {
+  const bySpelling = new Map(written.map((each) => [spellingOf(each.key), each]));
+  const variables = new Set(stepsOf(written).map(({ name }) => name));
+  const joined = new Set<WrittenSetting>();
+  const whole = written.map((each) => {
+    const spelling = spellingOf(each.key);
+    if (spelling === 'metadatastoreurl')
+      return {
+        ...each,
+        value: each.value.replace(/^zk:(?!\d+(?:$|[,/]))(?:\/\/)?|^(?:etcd|rocksdb|oxia|memory):\D.*/, ''),
+      };
+    const isHost = /(?:^|\.)(?:zookeeper|zk)\.host$/.test(spelling) && /^[\w.,-]+$/.test(each.value);
+    const port =
+      isHost && !variables.has(each.key) ? bySpelling.get(spelling.replace(/host$/, 'port')) : undefined;
+    if (port === undefined || !/^\d+$/.test(port.value)) return each;
+    joined.add(port);
+    const steps = [{ kind: 'key', name: port.key } as const, ...stepsOf([port])];
+    return withSteps({ ...each, value: withPort(each.value, port.value) }, steps);
+  });
+  return whole.filter((each) => !joined.has(each));
 }
 
 /** Maps settings in the spelling of Apache's client, Kafka, HBase, Hadoop and Solr to one set of keys. */
@@ -108,7 +144,7 @@ export function readClientKeys(written: readonly WrittenSetting[], areFlags = fa
   let unresolved: Pick<ParsedSettings, 'variableAddress'> = {};
   // In Kafka's files, `ssl.protocol` and the like configure the broker's own listeners.
   const isKafkas = written.some(({ key }) => /^(?:zookeeper\.connect|broker\.id|listeners)$/i.test(key));
-  const all = withOneRegistry(written);
+  const all = withWholeAddresses(withoutAddressParts(withOneRegistry(written)));
   const ownAddress = areFlags ? undefined : ownAddressOf(all);
   const variables = new Set(stepsOf(all).flatMap(({ kind, name }) => (kind === 'variable' ? [name] : [])));
   for (const given of all) {

@@ -4,6 +4,7 @@ import { decodedText } from '../decoded-text.ts';
 import { type JaasSections, parseJaas } from '../java/jaas-file.ts';
 import { documentsOfProperties, SpringProfiles } from '../java/spring-profiles.ts';
 import { elementsOfYaml, readClickHouse } from './clickhouse.ts';
+import { isClickHouseRoot, overrideFilesOf, withOverrides } from './clickhouse-overrides.ts';
 import { readClientKeys } from './client-keys.ts';
 import { withoutCompose, zooCfgOfImage } from './compose.ts';
 import { filesIncludedBy, NO_FILES, type OpenIncluded } from './included-files.ts';
@@ -14,6 +15,7 @@ import { flagsIn, propertiesIn, requireUnconditional, withVariables } from './va
 import {
   addressOf,
   type ParsedSettings,
+  type ReadingStep,
   skip,
   WHOLE_FILE,
   type WrittenSetting,
@@ -67,7 +69,7 @@ export async function readClientText(
 ): Promise<ClientText> {
   const text = tidy(given);
   const open = file === undefined ? NO_FILES : filesIncludedBy(file);
-  const found = await readAnyFormat(text, { source, wantsTls, open }).catch((error: unknown) => {
+  const found = await readAnyFormat(text, { source, wantsTls, open, file }).catch((error: unknown) => {
     if (error instanceof ConfigError) refuseUnusable(text, source, null);
     throw error;
   });
@@ -80,16 +82,43 @@ interface Reading {
   readonly source: string;
   readonly wantsTls: boolean;
   readonly open: OpenIncluded;
+  readonly file?: string | undefined;
 }
 
 async function readAnyFormat(text: string, reading: Reading): Promise<ClientText> {
   const { source } = reading;
-  if (XML.test(text) || (hasJaas(text) && !SPRING_YAML.test(text))) return readPlainText(text, reading);
+  if (XML.test(text)) {
+    const top = parseXml(text, source);
+    return top.some(isClickHouseRoot) ? readWithOverrides(top, reading) : readElements(top, reading);
+  }
+  if (hasJaas(text) && !SPRING_YAML.test(text)) return readPlainText(text, reading);
   const documents = await springDocumentsOf(text, source);
   if (documents !== null) return readDocuments(documents, source, await profileFilesOf(documents, reading));
   if (isCompose(text) || !CLICKHOUSE_YAML.test(text)) return readPlainText(text, reading);
-  const elements = (await parseYaml(text, source)).flatMap((each) => elementsOfYaml(each, source));
-  return readElements(elements, reading);
+  return readWithOverrides(await yamlElementsOf(text, source), reading);
+}
+
+async function yamlElementsOf(text: string, source: string): Promise<XmlElement[]> {
+  return (await parseYaml(text, source)).flatMap((each) => elementsOfYaml(each, source));
+}
+
+/** Reads a file of ClickHouse together with those in its config.d. */
+async function readWithOverrides(top: readonly XmlElement[], reading: Reading): Promise<ParsedSettings> {
+  const files = reading.file === undefined ? [] : overrideFilesOf(reading.file);
+  if (files.length === 0) return readElements(top, reading);
+  const sectionsOf = (elements: readonly XmlElement[]): XmlElement[] =>
+    elements.flatMap((each) => (isClickHouseRoot(each) ? each.children : each));
+  let sections = sectionsOf(top);
+  const steps: ReadingStep[] = [];
+  for (const { path, text } of files) {
+    const isYaml = /\.ya?ml$/i.test(path);
+    const overrides = sectionsOf(isYaml ? await yamlElementsOf(text, path) : parseXml(tidy(text), path));
+    sections = withOverrides(sections, overrides);
+    if (overrides.some(({ name }) => name === 'zookeeper' || name === 'include_from'))
+      steps.push({ kind: 'file', name: path });
+  }
+  const root = { name: 'clickhouse', attributes: {}, place: reading.source, children: sections, text: '' };
+  return withAddressSteps(readElements([root], reading), steps);
 }
 
 /** A service of a Compose file may be called `zookeeper`, as ClickHouse's section is. */

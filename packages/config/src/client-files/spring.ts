@@ -6,7 +6,7 @@ export const SPRING_YAML = /^ *(?:spring|dubbo)(?:\.[\w.-]+)?:(?:\s|$)/m;
 
 /** Matches YAML in which an application keeps the address under a prefix of its own. */
 export const OWN_PREFIX_YAML =
-  /^ *(?:[\w.-]*(?:connect[-_]?string|server[-_]?lists):\s|[\w.-]*(?:zookeeper|zk|curator):[ \t]*\n(?:[ #].*\n|\n){0,12}? +(?:address|addr|hosts?|servers?|url|quorum): )/im;
+  /^ *(?:[\w.-]*(?:connect[-_]?string|server[-_]?lists|zookeeper\.quorum):\s|[\w.-]*(?:zookeeper|zk|curator):[ \t]*\n(?:[ #].*\n|\n){0,12}? +(?:address|addr|hosts?|servers?|url|quorum): )/im;
 
 const REGISTRY_KEY = /^((?:spring\.)?dubbo\.(?:registry|registries\.[^.]+))\.(\w+)$/i;
 const SCHEME = /^([\w-]+):\/\//;
