@@ -225,6 +225,8 @@ export const IMPORT_NOTES = [
   'AS_WRITTEN',
   /** The value after a `=` ends in what looks like a `# remark`, which becomes part of the data. */
   'REMARK',
+  /** A placeholder of a template, such as `{{ name }}`, is imported as text. */
+  'PLACEHOLDER',
   /** Files and folders whose names begin with a dot are left out. */
   'HIDDEN_FILES',
   /** Only the folder `conf` is imported, because it is a Solr configset. */

@@ -49,6 +49,8 @@ export const UPLOAD_TEXTS = {
     `Line ${line} contains a single backslash${Number(times) > 1 ? ` (${times} such lines)` : ''}. As in Java, it starts an escape sequence and is not stored. To keep it, use \\\\.`,
   'finding.GUANO':
     'Files named _znode will be imported as children. If they contain their directory’s value, as in a guano dump, rename them to zknode.data.',
+  'finding.PLACEHOLDER': ({ line }) =>
+    `Line ${line} has a placeholder, which will be stored as written. If this is an unfilled template, import the generated file instead.`,
   'finding.REMARK': ({ line, times }) =>
     `Line ${line}: the “#” and the text after it will become part of the data${Number(times) > 1 ? ` (${times} such values)` : ''}. Put comments on their own line.`,
   'finding.AS_WRITTEN': ({ line, times }) =>
@@ -92,6 +94,8 @@ export const UPLOAD_TEXTS = {
   'file.VERSION': 'Unknown export format version. The file may be from a newer version of Vivarium.',
   'file.EMPTY': 'The file contains no znodes. It is empty or contains only comments or hidden files.',
   'file.GZIP': 'The gzip file is corrupt.',
+  'file.UNFILLED': ({ line, name }) =>
+    `This looks like an unfilled template (line ${line}). Import the file that your deployment tool generates from it. To keep the placeholders as text, choose the format under “Read as”, or pass --format ${String(name).split(' ')[1]}.`,
   'file.ZIP': 'The ZIP archive is corrupt or incomplete. Copy or create the archive again.',
   'file.ZIP_PASSWORD':
     'The ZIP archive is encrypted. Extract it with its password, then choose the directory.',
@@ -120,8 +124,14 @@ export const UPLOAD_TEXTS = {
     `This is a shell script (line ${line}). To import its variables, keep only the name=value lines.`,
   'cause.TEMPLATE': ({ line }) =>
     `This is an unfilled template (line ${line}). Import the file that your deployment tool generates from it.`,
+  'cause.BARE_PLACEHOLDER': ({ line }) =>
+    `This is an unfilled template (line ${line}). Import the file that your deployment tool generates from it, or quote the value to keep it as text.`,
+  'cause.MARKDOWN':
+    'This is a Markdown table. Copy its two columns from the rendered page, or write name=value lines.',
+  'cause.BLOCKS': ({ line }) =>
+    `Line ${line} starts a block in braces, as in HOCON or nginx, which cannot be imported as a tree. Convert it to YAML, or choose its directory to store it as a value.`,
   'cause.CSV':
-    'This is comma-separated text, but a table needs a tab between the name and the value. Copy the two columns from a spreadsheet, or save them as a .tsv file.',
+    'This is comma- or semicolon-separated text, but a table needs a tab between the name and the value. Copy the two columns from a spreadsheet, or save them as a .tsv file.',
   'cause.FENCE': ({ line }) =>
     `Line ${line} is a Markdown code fence, possibly copied from a web page or chat. Delete the fences.`,
   'cause.COMMENT': ({ line }) => `Line ${line} has a comment, which JSON does not allow. Delete it.`,

@@ -1,5 +1,5 @@
 import { FaultError } from '../../base/faults.ts';
-import { areCsvRows, COMMAND, refuseScript, refuseTemplate } from './foreign-text.ts';
+import { areCsvRows, COMMAND, refuseLayout, refuseScript, refuseTemplate } from './foreign-text.ts';
 import { jsonTrees } from './json-trees.ts';
 import type { Findings, FormatReader, UploadChoice } from './parsed-node.ts';
 import { pathLines } from './path-lines.ts';
@@ -16,6 +16,8 @@ export const START_BYTES = 1_048_576;
 const COMMENTS_MAX = 100;
 /** The keys of JSON have quotes, if only typographic ones. A file that begins like `{a: 1}` is YAML. */
 const JSON_START = /^(\[|\{\s*(["}“”„‘’]|\/[/*]|$))/;
+/** The last string of a file's start may be cut short. */
+const JSON_STRING = /"[^"\\]*(?:\\.[^"\\]*)*"?/g;
 const INI_SECTION = /^\s*\[{1,2}[\p{L}_][^[\]{},]*\]{1,2}\s*(?:[;#].*)?$/u;
 const XML_START = /^\s*<(?:\?xml|!--|!DOCTYPE|[a-z][\w:.-]*(?:>|\s+[\w:.-]+=["']))/i;
 /** A colon that would make the line an entry of a YAML map. */
@@ -128,7 +130,11 @@ function detectSyntax(start: string, name: string): DetectedFormat {
   if (INI_SECTION.test(section) && next !== undefined && !isForJava)
     throw syntaxFault(all.indexOf(section) + 1, 'INI');
   if (XML_START.test(first)) throw syntaxFault(all.indexOf(first) + 1, 'XML');
-  if (JSON_START.test(start.trimStart()) && !COMMAND.test(first)) return { format: 'json' };
+  if (JSON_START.test(start.trimStart()) && !COMMAND.test(first)) {
+    const bare = all.findIndex((line) => /[:,[]\s*(?:\{\{|<%=)/.test(line.replace(JSON_STRING, '')));
+    if (bare >= 0) throw syntaxFault(bare + 1, 'BARE_PLACEHOLDER');
+    return { format: 'json' };
+  }
   if (FENCE.test(first)) throw syntaxFault(all.indexOf(first) + 1, 'FENCE');
   if (/^\s*\/[/*]/.test(first) && /^[[{]/m.test(start)) throw syntaxFault(all.indexOf(first) + 1, 'COMMENT');
   if (isOnlyZkui(lines[0] ?? '') || isOnlyZkui(first)) return { format: 'zkui' };
@@ -136,7 +142,8 @@ function detectSyntax(start: string, name: string): DetectedFormat {
   if (isZkuiProperty(first)) return { format: 'zkui', otherFormat: ofPaths };
   if (isNamed) return { format: 'properties' };
   if (/\.ya?ml(?:\.gz)?$/i.test(name)) return { format: 'yaml' };
-  refuseScript(all);
+  refuseScript(all, name);
+  refuseLayout(all);
   const isCsv = /\.csv(?:\.gz)?$/i.test(name) || entries.some((line) => !/^[^\s:?]+\s*=/.test(line));
   if (isCsv && areCsvRows(entries) && !/^\s*[{-]/.test(first) && !isYamlMap(start))
     throw syntaxFault(all.indexOf(first) + 1, 'CSV');

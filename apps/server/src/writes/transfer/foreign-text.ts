@@ -11,19 +11,23 @@ const CALL = new RegExp(
 );
 const SHELL_STATEMENT =
   /^\s*(?:(?:fi|done|esac)\s*$|(?:if|while)\s+\[|for \w+ in |set -[eux]|@?echo\s+["$o])/;
+/** A common command with arguments, unless the line is an entry whose key has a space in it. */
+const SHELL_COMMAND =
+  /^\s*(?:echo|cd|exec|source|\.|nohup|sudo|java|mkdir|rm|cp|mv|chmod|chown|curl|sleep|ulimit|docker|kubectl|bash|sh|\.\/[\w./-]+) +(?![\w ]*[=:\t])\S/;
 const SHELL_VARIABLE = /^\s*(?:export\s+)?[^\s=]+=/;
-/** A comma before any `=` or `:`. */
-const CSV_ROW = /^(?:"[^"]*"|[^=:,"]+),/;
+/** A comma or semicolon before any `=` or `:`. */
+const CSV_ROW = /^(?:"[^"]*"|[^=:,;"]+)[,;]/;
 
 /**
  * Refuses a script. Only lines at the level of the first one count, because others may be part of a value.
  * @throws BAD_UPLOAD
  */
-export function refuseScript(all: readonly string[]): void {
+export function refuseScript(all: readonly string[], name: string): void {
   const call = findStatement(all, (line) => CALL.test(line));
-  const hasShebang = /^#!\s*\//.test(all[0] ?? '');
+  const isDeclared =
+    /^#!\s*\//.test(all[0] ?? '') || (/\.(?:ba)?sh$/i.test(name) && !all.some((line) => COMMAND.test(line)));
   const isShell = (line: string): boolean =>
-    SHELL_STATEMENT.test(line) || (hasShebang && !SHELL_VARIABLE.test(line));
+    SHELL_STATEMENT.test(line) || SHELL_COMMAND.test(line) || (isDeclared && !SHELL_VARIABLE.test(line));
   const shell = findStatement(all, isShell);
   if (call >= 0) throw syntaxFault(call + 1, 'ZKCLI_SCRIPT');
   if (shell >= 0) {
@@ -34,10 +38,18 @@ export function refuseScript(all: readonly string[]): void {
   if (command >= 0) throw syntaxFault(command + 1, 'COMMANDS');
 }
 
-/** Refuses a template with statements. A value such as `Hello {{name}}` is ordinary data. @throws BAD_UPLOAD */
+/** Refuses a template with statements. @throws BAD_UPLOAD */
 export function refuseTemplate(all: readonly string[]): void {
   const statement = findStatement(all, (line) => TEMPLATE_STATEMENT.test(line));
   if (statement >= 0) throw syntaxFault(statement + 1, 'TEMPLATE');
+}
+
+/** Refuses a Markdown table, and blocks in braces as in HOCON, HCL and nginx. @throws BAD_UPLOAD */
+export function refuseLayout(all: readonly string[]): void {
+  const rule = findStatement(all, (line) => /^\s*\|(?: ?:?-+:? ?\|){2,}\s*$/.test(line));
+  if (rule >= 0) throw syntaxFault(rule + 1, 'MARKDOWN');
+  const block = findStatement(all, (line) => /^\s*\w[\w."/ -]*\{\s*$/.test(line));
+  if (block >= 0) throw syntaxFault(block + 1, 'BLOCKS');
 }
 
 /** Whether every line is a row of comma-separated text. */

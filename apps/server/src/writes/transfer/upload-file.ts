@@ -19,6 +19,7 @@ import { inOrder } from './in-order.ts';
 import { type LegacyEncoding, NotUtf8, sampleOf } from './legacy-encoding.ts';
 import { aclOf } from './node-line.ts';
 import type { FormatReader, ParsedNode, UploadChoice } from './parsed-node.ts';
+import { checkPlaceholders } from './placeholders.ts';
 import type { UploadHead } from './upload-head.ts';
 
 const WINDOW_BYTES = 1_048_576;
@@ -127,10 +128,12 @@ async function readAll(
   let start: Buffer[] = [];
   let otherFormat: Reading['otherFormat'];
   let sample: string | null = null;
+  let startText = '';
   const begin = (): FormatReader => {
     const text = Buffer.concat(start);
     start = [];
-    const recognised = detectFormat(text.toString('utf8'), choice);
+    startText = text.toString('utf8');
+    const recognised = detectFormat(startText, choice);
     otherFormat = recognised.otherFormat;
     const chosen = readerFor(recognised, intake, choice);
     chosen.write(text);
@@ -144,6 +147,7 @@ async function readAll(
     } else reader.write(piece);
   }
   (reader ?? begin()).end();
+  checkPlaceholders(startText, intake, choice.name ?? '', (choice.format ?? otherFormat) !== undefined);
   intake.flush();
   return {
     isRelative: intake.isRelative,

@@ -3,6 +3,7 @@ import { YAML_BYTES_MAX, YAML_VALUES_MAX } from '@vivarium/contract';
 import { isMap, Lexer, LineCounter, parseAllDocuments, type YAMLError } from 'yaml';
 import { apiError, type FaultError, tooLarge } from '../../base/faults.ts';
 import type { Findings, FormatReader, UploadChoice } from './parsed-node.ts';
+import { refuseBarePlaceholder } from './placeholders.ts';
 import { addValueTree, type Value } from './plain-tree.ts';
 import { syntaxFault, TEMPLATE_STATEMENT } from './syntax-fault.ts';
 import { effectiveTrees } from './yaml-documents.ts';
@@ -41,6 +42,7 @@ export function yamlTree(into: Findings, { profile }: UploadChoice): FormatReade
 
 function readYaml(text: string, into: Findings, profile: string | undefined): void {
   if (hasTooManySigns(text)) throw tooLarge('YAML_VALUES');
+  refuseBarePlaceholder(text);
   const lineCounter = new LineCounter();
   const lineAt = (offset: number): number => lineCounter.linePos(offset).line;
   const values = new YamlValues(text, lineAt, (line, key) => into.found('MERGED_KEYS', line, key));
@@ -55,7 +57,13 @@ function readYaml(text: string, into: Findings, profile: string | undefined): vo
       const [start = 0, end = 0] = contents?.range ?? [];
       const { cause, offset } = yamlMistakeOf({ code: 'IMPOSSIBLE', message: '', pos: [start, end] }, text);
       const sign = MISTYPED_ENTRY.exec(text.slice(start, end))?.[2] ?? '';
-      throw syntaxFault(lineAt(offset), cause ?? WRONG_COLONS[sign] ?? 'NO_KEY');
+      const mistake = cause ?? WRONG_COLONS[sign];
+      if (mistake !== undefined) throw syntaxFault(lineAt(offset), mistake);
+      const keyless = text
+        .slice(start)
+        .split('\n')
+        .findIndex((line) => /^\s*[^\s#=][^=]*$/.test(line));
+      throw syntaxFault(keyless < 0 ? lineAt(offset) : lineAt(start) + keyless, 'NO_KEY');
     }
     // If any top-level key does not start with `/`, treat the file's paths as relative. Setting `root` makes the
     // import create the nodes below the target path.

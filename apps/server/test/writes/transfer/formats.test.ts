@@ -319,7 +319,7 @@ describe('plain tree', () => {
       [],
     ],
     ['a merge of what is no map', 'a:\n  <<: *nowhere\n  b: 1\n', ['/a', '/a/b = 1'], ['MERGE 2 /a']],
-    ['a template', 'a: {{ value }}\nb: $X\n', ['/b = $X'], ['KEY 1 /a']],
+    ['a map as a key', 'a: { { value } }\nb: $X\n', ['/b = $X'], ['KEY 1 /a']],
     ['an alias as a key', 'a: &name b\n*name : 1\n', ['/a = b', '/b = 1'], []],
     [
       'a list whose items are no JSON',

@@ -134,6 +134,15 @@ it.each([
   ['#!/bin/bash\nA=1\nB=2\njava -jar app.jar\n', 'SYNTAX 4 SCRIPT', 'shell script'],
   ['a=1\n{% if tls %}\nb=2\n{% endif %}\n', 'SYNTAX 2 TEMPLATE', 'unfilled template'],
   ['db:\n  {{- if .Values.tls }}\n  tls: on\n  {{- end }}\n', 'SYNTAX 2 TEMPLATE', 'unfilled template'],
+  ['app:\n  name: {{ .Values.name }}\n', 'SYNTAX 2 BARE_PLACEHOLDER', 'unfilled template'],
+  ['a: 1\nimage: {{ repo }}:{{ tag }}\n', 'SYNTAX 2 BARE_PLACEHOLDER', 'quote the value'],
+  ['{\n"a": "[{{",\n"pool": {{ pool }}\n}', 'SYNTAX 3 BARE_PLACEHOLDER', 'unfilled template'],
+  ['HEAP=512\necho starting\ncd /opt/app\njava -jar app.jar\n', 'SYNTAX 2 SCRIPT', 'shell script'],
+  ['A=1\nB=2\njava -Dmode=live -jar app.jar\n', 'SYNTAX 3 SCRIPT', 'shell script'],
+  ['A=1\nsome words\nmore words\n', 'SYNTAX 2 NO_KEY', 'Line 2 is neither'],
+  ['name;value\nhost;db1\n', 'SYNTAX 1 CSV', 'needs a tab'],
+  ['| name | value |\n|---|---|\n| host | db1 |\n', 'SYNTAX 2 MARKDOWN', 'Markdown table'],
+  ['a = 1\napp {\n  port = 80\n}\n', 'SYNTAX 2 BLOCKS', 'block in braces'],
   ['name,value\nhost,db1\n', 'SYNTAX 1 CSV', 'needs a tab'],
   ['url,jdbc:mysql://db1/x?ssl=true\n', 'SYNTAX 1 CSV', 'needs a tab'],
 ])('names the kind of file when it refuses %j', async (text, about, words) => {
@@ -145,8 +154,50 @@ it.each([
   'greeting=Hello {{name}}\n',
   'run: |\n  if [ -f a ]; then\n  $ZK create /a\n  fi\n  {% raw %}\n',
   'a,b: 1\n',
+  'java version: 17\n',
+  'source = db\n',
 ])('does not take %j for a script, a template or CSV', async (text) => {
   expect(await read(text)).toMatchObject({ nodes: 1, failures: [] });
+});
+
+describe('placeholders', () => {
+  it.each([
+    ['a=1\npool={{ pool_size }}', 'a.properties', 2, 'properties'],
+    ['url=jdbc:mysql://{{db}}/shop', 'pasted.txt', 1, 'properties'],
+    ['motd=Welcome to {{ host }}', 'a.properties.j2', 1, 'properties'],
+    ['host=${db_host}', 'a.properties.tpl', 1, 'properties'],
+    ['pool: <%= @pool %>', 'a.yml', 1, 'yaml'],
+    ['{"pool": "{{ pool }}"}', 'a.json', 1, 'yaml'],
+    ['/a/pool={{ pool }}', 'a.txt', 1, 'paths'],
+  ] as const)(
+    'in %j are imported only with the format that the refusal names',
+    async (text, name, line, format) => {
+      expect(await refusal(text, { name })).toMatchObject({
+        about: `UNFILLED ${line} ${format}`,
+        meaning: expect.stringContaining(`--format ${format}`),
+      });
+      const { lines, notes } = await read(text, { name, format });
+      expect(lines.at(-1)).toMatch(/\{\{|<%=|\$\{/);
+      expect(notes).toMatchObject([{ code: 'PLACEHOLDER', line }]);
+    },
+  );
+
+  it.each(['summary: "{{ $labels.instance }} is down"', 'sms=您的验证码是{{code}}'])(
+    'in the sentence %j are imported with a warning',
+    async (text) => {
+      expect(await read(text)).toMatchObject({ nodes: 1, notes: [{ code: 'PLACEHOLDER' }] });
+    },
+  );
+
+  it.each([
+    'path=/tables/{shard}/{replica}',
+    'grid={{1,2},{3,4}}',
+    '# {{ ansible_managed }}\na=1',
+    'a: 1 # was {{ a }}',
+    '#App Config Dashboard (ACD) dump created on :today\n/shop=greeting={{ name }}',
+  ])('are not reported in %j', async (text) => {
+    expect((await read(text)).notes).toEqual([]);
+  });
 });
 
 describe('text with two possible readings', () => {

@@ -93,6 +93,8 @@ export const zh: Record<keyof typeof en, Message> = {
     `第 ${line} 行含有单个反斜杠${Number(times) > 1 ? `（共 ${times} 行）` : ''}。与 Java 一致，它表示转义，不会写入节点。如需保留，请写成 \\\\。`,
   'finding.GUANO':
     '名为 _znode 的文件会导入为子节点。如果它们保存的是所在目录的值（如 guano 的导出），请改名为 zknode.data。',
+  'finding.PLACEHOLDER': ({ line }) =>
+    `第 ${line} 行含有占位符，将原样写入。如果这是尚未渲染的模板，请改为导入生成的文件。`,
   'finding.REMARK': ({ line, times }) =>
     `第 ${line} 行：“#”及其后的文字会一并写入节点${Number(times) > 1 ? `（共 ${times} 个）` : ''}。注释请单独写一行。`,
   'finding.AS_WRITTEN': ({ line, times }) =>
@@ -131,6 +133,8 @@ export const zh: Record<keyof typeof en, Message> = {
   'file.VERSION': '无法识别导出格式的版本，文件可能由更高版本的 Vivarium 生成。',
   'file.EMPTY': '文件中没有节点：文件为空，或只有注释。',
   'file.GZIP': 'gzip 压缩的文件已损坏。',
+  'file.UNFILLED': ({ line, name }) =>
+    `这似乎是尚未渲染的模板（第 ${line} 行）。请导入部署工具根据它生成的文件；如需原样保存占位符，请在“文件格式”中选择 ${String(name).split(' ')[1]} 格式。`,
   'file.ZIP': 'ZIP 压缩包已损坏或不完整，请重新复制或打包。',
   'file.ZIP_PASSWORD': 'ZIP 压缩包已加密。请用密码解压，然后选择目录。',
   'file.ZIP_OUTSIDE': ({ name }) => `“${name}”指向压缩包之外。请用相对路径重新打包。`,
@@ -153,8 +157,13 @@ export const zh: Record<keyof typeof en, Message> = {
   'cause.SCRIPT': ({ line }) =>
     `这是 shell 脚本（第 ${line} 行）。要导入其中的变量，请只保留“名称=值”形式的行。`,
   'cause.TEMPLATE': ({ line }) => `这是尚未渲染的模板（第 ${line} 行）。请导入部署工具根据它生成的文件。`,
+  'cause.BARE_PLACEHOLDER': ({ line }) =>
+    `这是尚未渲染的模板（第 ${line} 行）。请导入部署工具根据它生成的文件；如需原样保存，请给该值加上引号。`,
+  'cause.MARKDOWN': '这是 Markdown 表格。请从渲染后的页面复制这两列，或改写成 name=value 行。',
+  'cause.BLOCKS': ({ line }) =>
+    `第 ${line} 行是花括号块的开头（如 HOCON 或 nginx），无法导入为节点树。请转换为 YAML，或选择它所在的目录，将其作为节点的值保存。`,
   'cause.CSV':
-    '这是逗号分隔的文本，而表格的名称和值须用制表符分隔。请从电子表格中复制这两列，或另存为 .tsv 文件。',
+    '这是逗号或分号分隔的文本，而表格的名称和值须用制表符分隔。请从电子表格中复制这两列，或另存为 .tsv 文件。',
   'cause.FENCE': ({ line }) =>
     `第 ${line} 行是 Markdown 代码块标记（常见于从网页或聊天中复制的内容），请删除首尾的标记。`,
   'cause.COMMENT': ({ line }) => `第 ${line} 行有注释，JSON 不支持注释，请删除。`,
