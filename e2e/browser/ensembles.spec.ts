@@ -25,6 +25,10 @@ test('an ensemble can be added, found, switched to, changed and removed @release
     'zookeeper.session.timeout.ms Not supported here.',
   );
   await page.getByLabel('Display name (optional)').fill('Payments');
+  await page.getByRole('link', { name: 'All ensembles' }).first().click();
+  await expect(servers).toHaveCount(0);
+  await page.goBack();
+  await expect(servers).toHaveValue(/^zookeeper\.connect=/);
   await page.getByRole('button', { name: 'STAGING' }).click();
   await page.getByText('Tap, probe, logs, and AdminServer').click();
   await page.getByLabel('AdminServer port').fill('0');

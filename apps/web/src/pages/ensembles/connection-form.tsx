@@ -2,7 +2,7 @@ import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import type { AddEnsembleResult, ReadConnectionResult, SavedConnection } from '@vivarium/contract';
 import type { KeyboardEvent } from 'react';
-import { useState } from 'react';
+import { useEffect, useState } from 'react';
 import { isLoginPending, readConnectionQuery, saveEnsembleMutation } from '../../shared/api/ensembles.ts';
 import { useSubmit } from '../../shared/api/use-submit.ts';
 import { TunnelProblem } from '../../shared/connection/problem-note.tsx';
@@ -19,7 +19,8 @@ import { Pane } from '../../shared/ui/pane.tsx';
 import { useDebounced } from '../../shared/ui/use-debounced.ts';
 import { useAddTexts } from './add-en.ts';
 import css from './add-page.module.css';
-import { bodyOf, fieldsOf, isComplete } from './connection-fields.ts';
+import { connectionDraft, dropConnectionDraft, keepConnectionDraft } from './connection-draft.ts';
+import { bodyOf, type ConnectionFields, fieldsOf, isComplete } from './connection-fields.ts';
 import { KubeFields, useKubeChoices } from './kube-fields.tsx';
 import { type FormState, Line, Lines, OptionGroups } from './option-groups.tsx';
 import { PasteSummary } from './paste-summary.tsx';
@@ -38,7 +39,7 @@ interface ConnectionFormProps {
 export function ConnectionForm({ saved, servers = '' }: ConnectionFormProps) {
   const t = useAddTexts();
   const tSaved = useSavedTexts();
-  const [typed, setTyped] = useState(() => fieldsOf(saved ?? { connect: servers }));
+  const [typed, type] = useTyped(saved, servers);
   const [keep, setKeep] = useState(saved?.secrets.map(({ kind }) => kind) ?? []);
   const read = useUnderstood(typed.route === 'kube' ? '' : typed.servers, typed.isTls);
   const fields = { ...typed, isTls: typed.isTls || read?.isTls === true };
@@ -48,12 +49,13 @@ export function ConnectionForm({ saved, servers = '' }: ConnectionFormProps) {
   const change: FormState['change'] = (changed) => {
     // The failure was that of another address.
     if ('servers' in changed || 'route' in changed || 'ssh' in changed) reset();
-    setTyped((before) => ({ ...before, ...changed }));
+    type(changed);
   };
   const form: FormState = { fields, change };
   const save = (trusted: string[]): void =>
     void submit(saved === undefined ? bodyOf(sent) : { ...bodyOf(sent), name: saved.name, keep, trusted }, {
       onSuccess({ name }) {
+        if (name !== null && saved === undefined) dropConnectionDraft();
         if (name !== null) location.assign(pageAddress(`/c/${name}`));
         // The test may have started a new login.
         else if (fields.route === 'kube') kube.refresh();
@@ -140,6 +142,22 @@ export function ConnectionForm({ saved, servers = '' }: ConnectionFormProps) {
       {result?.name === null ? <NotSaved result={result} onTrust={save} onCancel={reset} /> : null}
     </Pane>
   );
+}
+
+/** Holds the form's values. Those of a new connection come back after a visit to another page. */
+function useTyped(
+  saved: SavedConnection | undefined,
+  servers: string,
+): [ConnectionFields, FormState['change']] {
+  const isNew = saved === undefined;
+  const [typed, setTyped] = useState(() => ({
+    ...fieldsOf(saved ?? { connect: servers }),
+    ...(isNew && servers === '' && connectionDraft()),
+  }));
+  useEffect(() => {
+    if (isNew) keepConnectionDraft(typed);
+  }, [isNew, typed]);
+  return [typed, (changed) => setTyped((before) => ({ ...before, ...changed }))];
 }
 
 /** Scrolls to the result of a test, which is below the fold in a short window. */
