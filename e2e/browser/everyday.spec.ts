@@ -82,6 +82,14 @@ test('Delete names a lock’s holder and successor, and Rename names the ephemer
   await expect(dialog).toContainText(
     /worker-1 \(session 0x\w+\) holds this lock.*worker-2 .* will take over/s,
   );
+  await vivarium.open(page, '/c/local/cli');
+  for (const command of ['delete', 'deleteall']) {
+    await page.getByRole('textbox', { name: 'Command' }).fill(`${command} /orders-lock/lock-0000000000`);
+    await page.keyboard.press('Enter');
+    const entry = page.getByRole('log').locator('article', { hasText: `${command} /orders-lock` });
+    await expect(entry).toContainText(/worker-1 .* holds this lock.*worker-2 .* will take over/s);
+    await entry.getByRole('button', { name: 'Cancel' }).click();
+  }
   await vivarium.open(page, treeUrl('/orders-lock'));
   await choose(page, 'Rename');
   await page.keyboard.type('renamed');

@@ -1,11 +1,13 @@
 import type { Fault } from '@vivarium/contract';
 import { type MouseEvent, type ReactNode, useState } from 'react';
 import { useFaultText, useTranslate } from '../../shared/i18n/language.ts';
+import { HolderNote } from '../../shared/jobs/holder-note.tsx';
 import { useStore } from '../../shared/store.ts';
 import { useStream } from '../../shared/stores/stream-store.ts';
 import { Button, type ButtonProps } from '../../shared/ui/button.tsx';
 import { Field } from '../../shared/ui/field.tsx';
 import { Form } from '../../shared/ui/form.tsx';
+import { cutKindOf } from './cut-value.ts';
 import { useShellTexts } from './en.ts';
 import { PlanQuestion } from './plan-question.tsx';
 import css from './shell.module.css';
@@ -37,6 +39,7 @@ export function Confirmation({ entry }: EntryProps) {
   const { path = '/', plan, final } = entry.result?.question ?? {};
   return (
     <div className={css.asks} data-plan={plan !== undefined} data-testid="confirmation" ref={keepInView}>
+      {final === 'ephemeral' ? <HolderNote path={path} /> : null}
       {entry.fault !== null ? (
         <Permit entry={entry} fault={entry.fault} />
       ) : plan !== undefined ? (
@@ -53,7 +56,11 @@ export function Confirmation({ entry }: EntryProps) {
       ) : (
         <Choice
           entry={entry}
-          text={entry.cutValue === undefined ? t('held') : t('held.cut', { value: entry.cutValue })}
+          text={
+            entry.cutValue === undefined
+              ? t('held')
+              : t(`held.${cutKindOf(entry.line ?? '')}`, { value: entry.cutValue })
+          }
           variant="danger"
           onRun={() => confirm(entry)}
         >

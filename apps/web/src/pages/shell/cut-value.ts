@@ -13,6 +13,13 @@ export function cutValueOf(line: string): string | null {
   return rest.length > (hasAcl ? 1 : 0) ? value : null;
 }
 
+/** Says what the words after a cut value are: a comment, a mistaken ACL, or words that are ignored. */
+export function cutKindOf(line: string): 'comment' | 'acl' | 'cut' {
+  const [command, , value, ...rest] = withoutOptions(splitWords(line));
+  if (value === '#' || rest.some((word) => word.startsWith('#'))) return 'comment';
+  return command === 'create' && !ACL.test(rest[0] ?? '') ? 'acl' : 'cut';
+}
+
 function withoutOptions(words: readonly string[]): string[] {
   const end = words.includes('--') ? words.indexOf('--') : words.length;
   return words.filter(

@@ -60,6 +60,10 @@ export const en = {
   undone: 'Undone.',
   'held.cut': ({ value }) =>
     `Only “${value}” would be used as the value; the words after it would be ignored. Put the whole value in double quotes, or in single quotes if it contains double quotes.`,
+  'held.acl': ({ value }) =>
+    `Only “${value}” would be used as the value; the next word would be read as the ACL. Put the whole value in double quotes, or in single quotes if it contains double quotes.`,
+  'held.comment':
+    '“#” starts a comment only at the beginning of a line. Move the comment to its own line, or put the whole value in quotes if “#” is part of it.',
   'held.run': 'Run anyway',
   review: 'Run the command as written',
   confirm: ({ prefix }) => `Type ${prefix} to confirm`,

@@ -1,6 +1,7 @@
 import { useGuardDraft } from '../../shared/guard/guard-fields.tsx';
 import { DeleteSummary, deleteLabel, useDeleteConsent } from '../../shared/jobs/delete-review.tsx';
 import { useJobTexts } from '../../shared/jobs/en.ts';
+import { HolderNote } from '../../shared/jobs/holder-note.tsx';
 import { countOf } from '../../shared/jobs/job-labels.ts';
 import { deletesOf } from '../../shared/jobs/plan-counts.ts';
 import { PlanReview } from '../../shared/jobs/plan-dialog.tsx';
@@ -50,6 +51,7 @@ export function PlanQuestion({ entry, path, id }: PlanQuestionProps) {
       onStart={() => confirm(entry, guard.guard, { ...chosen, ...(isDelete && consent.answers) })}
       onClose={cancel}
     >
+      {isDelete && n === 1 && countOf(plan, 'ephemeral') === 1 ? <HolderNote path={path} /> : null}
       {consent.questions}
     </PlanReview>
   );

@@ -48,6 +48,9 @@ export const zh: Record<keyof typeof en, Message> = {
   undone: '已撤销。',
   'held.cut': ({ value }) =>
     `只有“${value}”会被当作值，后面的内容不会写入。请给整个值加上引号；值中含有双引号时请用单引号。`,
+  'held.acl': ({ value }) =>
+    `只有“${value}”会被当作值，下一个词会被当作 ACL。请给整个值加上引号；值中含有双引号时请用单引号。`,
+  'held.comment': '“#”只有在行首才表示注释。请把注释单独写成一行；如果“#”是值的一部分，请给整个值加上引号。',
   'held.run': '仍然执行',
   review: '按原样执行',
   confirm: ({ prefix }) => `输入 ${prefix} 以确认`,

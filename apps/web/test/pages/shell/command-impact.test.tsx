@@ -94,3 +94,14 @@ it.each([
   expect(['a b', 'a: 1, b: 2', '"{"a":1}"'].map(cutOf)).toEqual(['a', 'a:', '{']);
   expect(['a', '"a b"', `'{"a": 1}'`, '{"a":1}', '""'].map(cutOf)).toEqual(Array(5).fill(null));
 });
+
+it.each([
+  ['create /a x # the default', 'starts a comment only at the beginning'],
+  ['create /a # no data', 'starts a comment only at the beginning'],
+  ['set /a x #old', 'starts a comment only at the beginning'],
+  ['create /a two words', 'the next word would be read as the ACL'],
+  ['create /a x world:anyone:r more', 'would be ignored'],
+])('says what would happen to the extra words of `%s`', async (line, words) => {
+  expect(await type('rebuilt', line)).toEqual([]);
+  expect(screen.getByTestId('confirmation').textContent).toContain(words);
+});

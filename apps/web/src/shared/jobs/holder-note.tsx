@@ -1,12 +1,12 @@
 import { useQuery } from '@tanstack/react-query';
 import type { RecipeParticipant, RecipeView } from '@vivarium/contract';
-import { shownRecipeQuery } from '../../../shared/api/recipes.ts';
-import { useTranslate } from '../../../shared/i18n/language.ts';
-import { escapeInvisible, parentOf } from '../../../shared/path.ts';
-import { useSessionId } from '../../../shared/stores/session-ids.ts';
-import { dialogCss } from '../../../shared/ui/dialog.tsx';
-import { Callout } from '../../../shared/ui/facts.tsx';
-import { useNodeTexts } from '../en.ts';
+import { shownRecipeQuery } from '../api/recipes.ts';
+import { useTranslate } from '../i18n/language.ts';
+import { escapeInvisible, parentOf } from '../path.ts';
+import { useSessionId } from '../stores/session-ids.ts';
+import { dialogCss } from '../ui/dialog.tsx';
+import { Callout } from '../ui/facts.tsx';
+import { useJobTexts } from './en.ts';
 
 const NAMES_MAX = 3;
 
@@ -37,7 +37,7 @@ function handoverOf({ facts }: RecipeView, path: string): Handover | null {
 
 /** Says what deleting an ephemeral znode does to its client. For a lock's holder, it also names the successor. */
 export function HolderNote({ path }: { readonly path: string }) {
-  const t = useNodeTexts();
+  const t = useJobTexts();
   const tCommon = useTranslate();
   const idOf = useSessionId();
   const { data } = useQuery({ ...shownRecipeQuery(parentOf(path), null, null), staleTime: 0 });
