@@ -70,7 +70,7 @@ test('an ensemble can be added, found, switched to, changed and removed @release
   await expect(row(page, '/payments')).toBeVisible();
   await page.goto(`${payments}/compare?path=/copy&other=/payments&ensemble=local`);
   await page.getByLabel('Select /copy').check();
-  await page.getByRole('button', { name: 'Apply 1 here…' }).click();
+  await page.getByRole('button', { name: 'Apply 1 to Payments…' }).click();
   await expect(page.getByRole('dialog')).toContainText(
     /from local.* \/payments to Payments · STAGING \/copy/,
   );
