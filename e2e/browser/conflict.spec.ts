@@ -48,7 +48,7 @@ test('a cell merges a value that it cannot show, and opens conflicting lines in 
   await page.locator('[data-editable=true]').click();
   await page.keyboard.type(`${json(2, 0)}\n`);
   await other.setData('/app/a', json(1, 1, padding));
-  await expect(choices(page)).toHaveText(['Merge', 'Keep theirs', 'Use mine']);
+  await expect(choices(page)).toHaveText(['Compare', 'Merge', 'Keep theirs', 'Use mine']);
   await press(page, 'Merge');
   await expect(page.getByTestId('conflict')).toHaveCount(0);
   await other.setData('/app/a', json(3, 2, padding));
