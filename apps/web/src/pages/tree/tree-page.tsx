@@ -1,16 +1,15 @@
 import { useEffect, useEffectEvent, useState } from 'react';
 import { nodeExists } from '../../shared/api/tree.ts';
-import { displayPath, nameOf, parentOf } from '../../shared/path.ts';
+import { displayPath, nameOf } from '../../shared/path.ts';
 import { sourceHas } from '../../shared/source.ts';
 import { lastTreeLocation } from '../../shared/stores/last-tree-location.ts';
 import { useTree } from '../../shared/stores/tree-context.ts';
-import { useNode } from '../../shared/stores/use-node.ts';
 import { lazyComponent } from '../../shared/ui/lazy-component.tsx';
 import { usePageTitle } from '../../shared/ui/page-title.ts';
 import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
 import { usePastMoment } from '../../shared/url/past-moment.ts';
 import type { Pane } from '../../shared/url/tree-search.ts';
-import { useTreeParams } from '../../shared/url/use-tree-params.ts';
+import { useTreeParam, useTreeParams } from '../../shared/url/use-tree-params.ts';
 import { type NodeAction, pendingAction } from './actions/pending-action.ts';
 import { ZnodeActions } from './actions/znode-actions.tsx';
 import { NodePane } from './node/node-pane.tsx';
@@ -28,7 +27,7 @@ const NO_COPY = { copy: undefined, source: undefined, target: undefined };
 /** Shows the znode tree and the data of the selected znode, either live or as they were at a past time. */
 export function TreePage() {
   const past = usePastMoment();
-  if (useTreeParams().search.resume !== undefined) return <Resume />;
+  if (useTreeParam('resume') !== undefined) return <Resume />;
   return past === null ? <LiveTreePage /> : <PastTreePage moment={past} />;
 }
 
@@ -51,7 +50,6 @@ function Resume(): null {
 function LiveTreePage() {
   const tree = useTree();
   const { path, search, go } = useTreeParams();
-  const { data: node } = useNode(path);
   useLiveNode(path);
   const { copy = '', source, target = '' } = search;
   useEffect(() => {
@@ -105,9 +103,7 @@ function LiveTreePage() {
             <SaveBar />
           </>
         }
-        below={
-          sourceHas('changes') ? <TreeEvents folder={node?.stat.numChildren ? path : parentOf(path)} /> : null
-        }
+        below={sourceHas('changes') ? <TreeEvents path={path} /> : null}
       />
       <ZnodeActions
         open={path}

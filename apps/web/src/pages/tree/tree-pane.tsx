@@ -1,6 +1,6 @@
 import { KEEPER_SYSTEM_PATH } from '@vivarium/contract';
 import { Ellipsis } from 'lucide-react';
-import { useEffect, useLayoutEffect, useSyncExternalStore } from 'react';
+import { memo, useEffect, useLayoutEffect, useSyncExternalStore } from 'react';
 import { pathsFromRoot } from '../../shared/path.ts';
 import { sourceHas } from '../../shared/source.ts';
 import { useStore } from '../../shared/store.ts';
@@ -12,11 +12,12 @@ import { AgedNote } from '../../shared/ui/aged-note.tsx';
 import { Button } from '../../shared/ui/button.tsx';
 import { LazyBoundary } from '../../shared/ui/lazy-boundary.tsx';
 import { lazyComponent } from '../../shared/ui/lazy-component.tsx';
-import { Menu } from '../../shared/ui/menu.tsx';
+import { ContextMenu, type ContextMenuProps } from '../../shared/ui/menu.tsx';
 import { Pane } from '../../shared/ui/pane.tsx';
+import { usePopup } from '../../shared/ui/popup.tsx';
 import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
 import { NO_SEARCH, SORTS } from '../../shared/url/tree-search.ts';
-import { useTreeParams } from '../../shared/url/use-tree-params.ts';
+import { useTreeParam, useTreeParams } from '../../shared/url/use-tree-params.ts';
 import { useNodeTexts } from './en.ts';
 import { TreeSearchField } from './search/tree-search-field.tsx';
 import css from './tree-pane.module.css';
@@ -34,10 +35,9 @@ const FoundTree = lazyComponent(
 );
 
 /** Shows the live znode tree, or the part of it that matches the search above it. */
-export function TreePane() {
+export const TreePane = memo(function TreePane() {
   const t = useNodeTexts();
   const tree = useTree();
-  const { search } = useTreeParams();
   useLayoutEffect(() => {
     // The store reads a branch when it comes into view.
     for (const path of treeLocation.get('open') ?? []) tree.model.open(path);
@@ -49,10 +49,10 @@ export function TreePane() {
       tree.stop();
     };
   }, [tree]);
-  const sort = search.sort ?? 'name';
+  const sort = useTreeParam('sort') ?? 'name';
   useEffect(() => tree.sort(sort), [tree, sort]);
   const readAtMs = useStore(tree.readAtMs, (now) => now);
-  const text = search.q?.trim() ?? '';
+  const text = useTreeParam('q')?.trim() ?? '';
   const head = (
     <header className={css.head}>
       <h2 className="unseen">{t('pane.tree')}</h2>
@@ -73,7 +73,7 @@ export function TreePane() {
       <AgedNote readAtMs={readAtMs} />
     </Pane>
   );
-}
+});
 
 function WholeTree() {
   const t = useNodeTexts();
@@ -103,6 +103,19 @@ function WholeTree() {
 }
 
 function TreeMenu() {
+  const label = useNodeTexts()('tree.menu');
+  const { button, popup } = usePopup('menu');
+  return (
+    <div>
+      <Button variant="quiet" aria-label={label} title={label} {...button}>
+        <Ellipsis size={15} aria-hidden />
+      </Button>
+      {popup && <TreeMenuItems {...popup} label={label} />}
+    </div>
+  );
+}
+
+function TreeMenuItems(menu: Omit<ContextMenuProps, 'items'>) {
   const tNode = useNodeTexts();
   const tree = useTree();
   const { search, path, go } = useTreeParams();
@@ -129,12 +142,5 @@ function TreeMenu() {
     })),
     ...pages,
   ];
-  return (
-    <Menu
-      variant="quiet"
-      label={tNode('tree.menu')}
-      face={<Ellipsis size={15} aria-hidden />}
-      items={items}
-    />
-  );
+  return <ContextMenu {...menu} items={items} />;
 }

@@ -120,7 +120,7 @@ export function TreeRows({ rows, cursor, onAction: dispatch, onShow, keepsTop = 
       ),
     [onShow, rows, from, to, awaited],
   );
-  const names = useMemo(() => namesByParent(rows.slice(from, to)), [rows, from, to]);
+  const names = useNamesByParent(rows.slice(from, to));
   const toTop = () => list.current?.scrollTo({ top: 0 });
   return (
     <div className={css.body}>
@@ -179,6 +179,12 @@ function parentsAbove(rows: readonly Row[], top: number): string[] {
 function selectableOf(row: Row): SelectableNode[] {
   if (row.kind !== 'node' || row.mark === 'deleted') return [];
   return [{ path: row.path, facts: row.stat && factsOf(row.stat) }];
+}
+
+/** Keeps its result while the same rows are shown, so that a change of one znode does not render every name. */
+function useNamesByParent(shown: readonly Row[]): Map<string, string[]> {
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the names follow from the keys.
+  return useMemo(() => namesByParent(shown), [shown.map(keyOf).join('\0')]);
 }
 
 function namesByParent(rows: readonly Row[]): Map<string, string[]> {

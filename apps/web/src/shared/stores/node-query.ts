@@ -43,7 +43,9 @@ export const setDataMutation = mutationOptions({
     // The WebSocket may have reported a later write before this answer arrived.
     const current = znodes.node(path);
     if (current === undefined || isNewerStat(current.stat, stat)) znodes.record([[path, { stat }]]);
-    else cacheNode(client, path, { ...current, data, isNull: isNull === true && data === '', stat });
+    // It has often reported this one, but it does not tell an empty value from a missing one.
+    else if (current.stat.mzxid !== stat.mzxid || current.data !== data || data === '')
+      cacheNode(client, path, { ...current, data, isNull: isNull === true && data === '', stat });
   },
   onError: (error, { path }, _, { client }) => {
     const { current, code } = faultOf(error);

@@ -9,13 +9,14 @@ import { type Draft, drafts, editedPaths } from '../../../shared/stores/drafts.t
 import { Button, IconButton } from '../../../shared/ui/button.tsx';
 import type { MenuItem } from '../../../shared/ui/menu.tsx';
 import type { ViewParam } from '../../../shared/url/tree-search.ts';
-import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
+import { useTreeGo, useTreeParams } from '../../../shared/url/use-tree-params.ts';
 import { useNodeTexts } from '../en.ts';
 import { isMaximised } from '../maximised.ts';
 import { saveRequest } from '../save/save-state.ts';
 import { useDiscardDrafts } from '../save/use-discard.ts';
 import { isEdited, replacingDraft } from './draft.ts';
 import { Editor, type EditorProps } from './editor.tsx';
+import { LoadingEditor } from './loading-value.tsx';
 import css from './node.module.css';
 import { ChainBar } from './value/chain-bar.tsx';
 import { CharsetQuestion } from './value/charset-question.tsx';
@@ -31,10 +32,18 @@ export interface DataTabProps {
   readonly isPast?: boolean;
   /** Whether the value is masked, and was revealed. If so, it cannot be saved as a file. */
   readonly isRevealed?: boolean;
+  /** Whether the next znode is loading. `node` is then the previous one, of which nothing may be seen or changed. */
+  readonly isLoading?: boolean;
 }
 
 /** Shows a znode's data after a chain of decoding steps. Text and bytes can be edited if all steps can be reversed. */
-export function DataTab({ node, canWrite, isPast = false, isRevealed = false }: DataTabProps) {
+export function DataTab({
+  node,
+  canWrite,
+  isPast = false,
+  isRevealed = false,
+  isLoading = false,
+}: DataTabProps) {
   const t = useNodeTexts();
   const tValue = useValueTexts();
   const { search, go } = useTreeParams();
@@ -61,14 +70,26 @@ export function DataTab({ node, canWrite, isPast = false, isRevealed = false }: 
   // The hex editor shows the number of its own bytes.
   const mayBeNumber = isHex ? !isEditing : isAsking || text === null;
   const discard = useDiscardDrafts();
+  const chain = (
+    <ChainBar
+      {...{ opened, isChosen }}
+      storedBytes={node.isNull === true ? null : stored.length}
+      onChoose={choose}
+    />
+  );
+  if (isLoading)
+    return (
+      <div className={css.data}>
+        <div ref={dropFocus} className={`row ${css.bar}`} data-loading>
+          {chain}
+        </div>
+        <LoadingEditor />
+      </div>
+    );
   return (
     <div className={css.data}>
       <div className={`row ${css.bar}`}>
-        <ChainBar
-          {...{ opened, isChosen }}
-          storedBytes={node.isNull === true ? null : stored.length}
-          onChoose={choose}
-        />
+        {chain}
         <div className={`row ${css.actions}`}>
           {show === 'decoded' ? null : <Button onClick={shows[0]?.run}>{shows[0]?.text}</Button>}
           <MaximiseButton key={`maximise ${node.path}`} />
@@ -116,6 +137,11 @@ export function DataTab({ node, canWrite, isPast = false, isRevealed = false }: 
   );
 }
 
+/** A hidden element would lose the focus only with the next frame, when no navigation is there to pass it on. */
+function dropFocus(element: HTMLElement | null): void {
+  element?.querySelector<HTMLElement>(':focus')?.blur();
+}
+
 /** Returns the value as its steps decode it (`opened`), and as it is `shown`, which can be the stored bytes instead. */
 function useViews(node: NodeView, draft: Draft | undefined) {
   const { search } = useTreeParams();
@@ -137,7 +163,7 @@ function useViews(node: NodeView, draft: Draft | undefined) {
 /** Turns a file into a draft that stores exactly its bytes. */
 function useLoading(node: NodeView) {
   const t = useValueTexts();
-  const { go } = useTreeParams();
+  const go = useTreeGo();
   const [loaded, setLoaded] = useState(0);
   const [refused, setRefused] = useState<{ path: string; text: string | null } | null>(null);
   if (refused !== null && refused.path !== node.path) setRefused(null);
@@ -176,7 +202,7 @@ const isJson = ({ format, refusal }: Opened): boolean => format === 'json' && re
 /** Returns the other ways to show a value, with the decoded one first. */
 function useShows(opened: Opened, current: Show): MenuItem[] {
   const t = useValueTexts();
-  const { go } = useTreeParams();
+  const go = useTreeGo();
   return (['decoded', 'raw', 'hex'] as const)
     .filter((show) => show !== current && (show !== 'raw' || isJson(opened)))
     .map((show) => ({

@@ -96,10 +96,13 @@ export function NodePane({ onCreate }: NodePaneProps) {
           <Button onClick={() => void go({ path: parentOf(path) })}>{t('missing.parent')}</Button>
         </p>
       ) : null}
-      {node && !isSkimmed ? (
-        <NodeTabs node={node} canWrite={canWrite && !isGone} isGone={isGone} />
-      ) : query.isPending || isSkimmed ? (
-        <p className="note">{t('node.loading')}</p>
+      {node || query.isPending || isSkimmed ? (
+        <NodeTabs
+          path={path}
+          node={isSkimmed ? undefined : node}
+          canWrite={canWrite && !isGone}
+          isGone={isGone}
+        />
       ) : null}
       {isTreeHidden && <AgedNote readAtMs={node?.readAtMs ?? null} />}
     </Pane>

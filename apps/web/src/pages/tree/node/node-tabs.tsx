@@ -1,10 +1,11 @@
-import type { NodeView } from '@vivarium/contract';
-import { type ComponentType, useEffect, useState } from 'react';
+import type { NodeView, StatView } from '@vivarium/contract';
+import { type ComponentType, memo, useEffect, useRef, useState } from 'react';
 import { formatCount } from '../../../shared/i18n/format.ts';
 import { sourceHas } from '../../../shared/source.ts';
 import { useStore } from '../../../shared/store.ts';
 import { aclDrafts } from '../../../shared/stores/acl-drafts.ts';
 import { drafts } from '../../../shared/stores/drafts.ts';
+import { useZnode } from '../../../shared/stores/znodes.ts';
 import { Tabs } from '../../../shared/ui/tabs.tsx';
 import { TABS, type Tab } from '../../../shared/url/tree-search.ts';
 import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
@@ -17,6 +18,7 @@ import { AclTable } from './acl-table.tsx';
 import { CodeArea } from './code/lazy-code-area.ts';
 import { DataTab } from './data-tab.tsx';
 import { HistoryTab } from './history-tab.tsx';
+import { LoadingNote } from './loading-value.tsx';
 import { MaskedDataTab } from './masked-data-tab.tsx';
 import { NodeFacts, ReadFrom } from './node-head.tsx';
 import { QuotaTab } from './quota-tab.tsx';
@@ -32,14 +34,8 @@ export interface NodeTabProps {
   readonly isGone: boolean;
 }
 
-/** The content of each tab. It is mounted anew for each znode, except for the bar of `DataTab`. */
-const CONTENT: Readonly<Record<Tab, ComponentType<NodeTabProps>>> = {
-  data: (props) =>
-    props.node.isMasked === true ? (
-      <MaskedDataTab key={props.node.path} {...props} />
-    ) : (
-      <DataTab {...props} isPast={!sourceHas('writes')} />
-    ),
+/** The content of the other tabs. It is mounted anew for each znode. */
+const CONTENT: Readonly<Record<Exclude<Tab, 'data'>, ComponentType<NodeTabProps>>> = {
   children: ChildrenTab,
   stat: ({ node }) => <StatTable stat={node.stat} />,
   acl: sourceHas('writes') ? AclTab : AclTable,
@@ -51,19 +47,26 @@ const CONTENT: Readonly<Record<Tab, ComponentType<NodeTabProps>>> = {
 /** Files know no watches, and show a quota as the znodes below /zookeeper/quota. */
 const SHOWN = TABS.filter((tab) => sourceHas('sessions') || (tab !== 'watches' && tab !== 'quota'));
 
+interface NodeTabsProps extends Omit<NodeTabProps, 'node'> {
+  readonly path: string;
+  /** Undefined while it loads. The tabs then stay in place, without any content. */
+  readonly node: NodeView | undefined;
+}
+
 /** The tabs of a znode, and the content of the chosen one. */
-export function NodeTabs(props: NodeTabProps) {
+export function NodeTabs({ path, node, canWrite, isGone }: NodeTabsProps) {
   const t = useNodeTexts();
   const { search, go } = useTreeParams();
-  const { first, isLeaf, onChoose } = useFirstTab(props.node);
+  const listed = useZnode(node === undefined ? path : null)?.stat;
+  const stat = node?.stat ?? listed ?? undefined;
+  const { first, isLeaf, onChoose } = useFirstTab(path, stat, node?.data);
   // The tab stays from one znode to the next, but a leaf does not open on its empty list of children.
   const requested = search.tab === 'children' && isLeaf && search.cleanup === undefined ? 'data' : search.tab;
   const tab = SHOWN.find((each) => each === requested) ?? (search.as === undefined ? first : 'data');
-  const unused = useUnusedTabs(props.node.path);
-  const hasAclDraft = useStore(aclDrafts, (all) => all.has(props.node.path));
-  const isWaiting = useWaitingChange(props.node.path) !== undefined;
-  const Content = CONTENT[tab];
-  const { numChildren } = props.node.stat;
+  const unused = useUnusedTabs(path, node !== undefined);
+  const hasAclDraft = useStore(aclDrafts, (all) => all.has(path));
+  const isWaiting = useWaitingChange(path) !== undefined;
+  const numChildren = stat?.numChildren ?? 0;
   useEffect(CodeArea.preload, []);
   return (
     <Tabs
@@ -77,36 +80,61 @@ export function NodeTabs(props: NodeTabProps) {
           (value === 'children' && numChildren > 0 ? ` ${formatCount(numChildren)}` : ''),
       }))}
       end={
-        tab === 'children' ? (
+        node === undefined ? null : tab === 'children' ? (
           <>
-            {sourceHas('status') && <ReadFrom node={props.node} />}
-            <FilterBar key={props.node.path} />
+            {sourceHas('status') && <ReadFrom node={node} />}
+            <FilterBar key={path} />
           </>
         ) : (
-          <NodeFacts node={props.node} namesSource={tab === 'stat'} />
+          <NodeFacts node={node} namesSource={tab === 'stat'} />
         )
       }
     >
-      <Content
-        key={tab === 'data' ? tab : props.node.path}
-        {...props}
-        canWrite={props.canWrite && !(isWaiting && tab === 'data')}
-      />
+      <TabContent {...{ tab, node, isGone }} canWrite={canWrite && !(isWaiting && tab === 'data')} />
     </Tabs>
   );
 }
 
-/** A parent without data opens on Children. The choice is made once for each znode, so that no change switches it. */
-function useFirstTab({ path, stat, data }: NodeView) {
+type ContentProps = Omit<NodeTabsProps, 'path'>;
+
+const TabContent = memo(function TabContent({ tab, node, ...props }: ContentProps & { readonly tab: Tab }) {
+  if (tab === 'data') return <DataContent node={node} {...props} />;
+  const Content = CONTENT[tab];
+  return node === undefined ? <LoadingNote /> : <Content key={node.path} node={node} {...props} />;
+});
+
+/** Keeps `DataTab` mounted from one znode to the next. */
+function DataContent({ node, ...props }: ContentProps) {
+  const last = useRef<NodeView>(undefined);
+  if (node !== undefined) last.current = node.isMasked === true ? undefined : node;
+  if (node?.isMasked === true) return <MaskedDataTab key={node.path} node={node} {...props} />;
+  if (last.current === undefined) return <LoadingNote />;
+  return (
+    <DataTab {...props} node={last.current} isPast={!sourceHas('writes')} isLoading={node === undefined} />
+  );
+}
+
+/**
+ * A parent without data opens on Children. The choice is made once for each znode, so that no change switches it.
+ * Until `data` has loaded, it is a guess.
+ */
+function useFirstTab(path: string, stat: StatView | undefined, data: string | undefined) {
+  const { dataLength = 0, numChildren = 0 } = stat ?? {};
   // Curator, and with it Dubbo, stores the creator's IP address in a znode that was given no data.
-  const hasNoData = stat.dataLength === 0 || (stat.dataLength < 16 && /^\d+(\.\d+){3}$/.test(atob(data)));
-  const isFolder = hasNoData && stat.numChildren > 0 && drafts.get(path) === undefined;
-  const current = { path, first: isFolder ? 'children' : 'data', isLeaf: stat.numChildren === 0 } as const;
+  const hasNoData = dataLength === 0 || (dataLength < 16 && /^\d+(\.\d+){3}$/.test(atob(data ?? '')));
+  const isFolder = hasNoData && numChildren > 0 && drafts.get(path) === undefined;
+  const isLoaded = data !== undefined;
+  const current = {
+    path,
+    isLoaded,
+    first: isFolder ? 'children' : 'data',
+    isLeaf: stat?.numChildren === 0,
+  } as const;
   const [opened, setOpened] = useState(current);
-  if (opened.path !== path) setOpened(current);
-  return {
-    ...(opened.path === path ? opened : current),
-    onChoose: () =>
-      setOpened((previous) => (previous.path === path ? { ...previous, isLeaf: false } : previous)),
-  };
+  const [chosenOn, setChosenOn] = useState<string | null>(null);
+  const isSame = opened.path === path && opened.isLoaded === isLoaded;
+  if (!isSame) setOpened(current);
+  if (chosenOn !== null && chosenOn !== path) setChosenOn(null);
+  const { first, isLeaf } = isSame && isLoaded ? opened : current;
+  return { first, isLeaf: isLeaf && chosenOn !== path, onChoose: () => setChosenOn(path) };
 }

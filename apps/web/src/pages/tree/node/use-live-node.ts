@@ -13,7 +13,7 @@ const PAUSE_MS = 100;
 export function useLiveNode(path: string): void {
   const queries = useQueryClient();
   const cached = () => cachedQuery(queries, nodeQuery(path));
-  useQuery(nodeQuery(path));
+  useQuery({ ...nodeQuery(path), notifyOnChangeProps: [] });
   const isCurrent = (): boolean => {
     const [change, state] = [znodes.get(path), cached()?.state];
     if (change === undefined || state === undefined || state.fetchStatus !== 'idle') return false;

@@ -1,20 +1,17 @@
 import { useQuery } from '@tanstack/react-query';
-import { useDeferredValue } from 'react';
 import { quotaQuery } from '../../../shared/api/quota.ts';
 import { nodeSessionsQuery } from '../../../shared/api/sessions.ts';
 import { sourceHas } from '../../../shared/source.ts';
 import { useCapability } from '../../../shared/stores/capabilities.ts';
-import { BROWSING_MS, useDebounced } from '../../../shared/ui/use-debounced.ts';
+import { useIsPainted } from '../../../shared/ui/use-is-painted.ts';
 import type { Tab } from '../../../shared/url/tree-search.ts';
 
 /**
  * Returns which of the tabs Watches and Quota a znode is not known to need. The znode's menu opens them in any case.
  * Only embedded members are asked for watches unprompted, because `wchc` can stall a member.
  */
-export function useUnusedTabs(path: string): Tab[] {
-  // The value is drawn first.
-  const isDrawn = useDeferredValue(true, false);
-  const enabled = useDebounced(path, BROWSING_MS) === path && isDrawn && sourceHas('sessions');
+export function useUnusedTabs(path: string, isLoaded: boolean): Tab[] {
+  const enabled = useIsPainted(isLoaded ? path : undefined) && sourceHas('sessions');
   const isFree = useCapability('freeQueries');
   const quota = useQuery({ ...quotaQuery(path), enabled }).data;
   const sessions = useQuery({ ...nodeSessionsQuery(path), enabled: enabled && isFree }).data;

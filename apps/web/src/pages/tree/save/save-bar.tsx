@@ -1,5 +1,5 @@
 import { Check, Pencil } from 'lucide-react';
-import { type MouseEvent, useEffect, useEffectEvent, useRef } from 'react';
+import { type MouseEvent, memo, useEffect, useEffectEvent, useRef } from 'react';
 import { useApprovalLabel } from '../../../shared/guard/use-approval-label.ts';
 import { WriteButton } from '../../../shared/guard/write-button.tsx';
 import { displayPath, nameOf, parentOf } from '../../../shared/path.ts';
@@ -31,7 +31,7 @@ const SaveReview = lazyComponent(async () => (await import('./save-review.tsx'))
 const WaitingBar = lazyComponent(async () => (await import('./waiting-bar.tsx')).WaitingBar);
 
 /** Counts the unsaved changes of all cells and of the editor, and saves them together. */
-export function SaveBar() {
+export const SaveBar = memo(function SaveBar() {
   const all = useDrafts();
   const request = useStore(saveRequest, (state) => state);
   useFollowedDrafts(all);
@@ -67,7 +67,7 @@ export function SaveBar() {
       )}
     </>
   );
-}
+});
 
 /** Shows the user's saves that are waiting on the server, except one whose review is still following it. */
 function WaitingSaves() {

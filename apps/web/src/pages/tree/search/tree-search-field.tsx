@@ -6,7 +6,7 @@ import { SearchField } from '../../../shared/ui/field.tsx';
 import { useIsPhone } from '../../../shared/ui/use-is-phone.ts';
 import { hasWildcard } from '../../../shared/url/search-search.ts';
 import { NO_SEARCH } from '../../../shared/url/tree-search.ts';
-import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
+import { useTreeGo, useTreeParam } from '../../../shared/url/use-tree-params.ts';
 import { useNodeTexts } from '../en.ts';
 import css from '../tree-pane.module.css';
 import { pastedPath, resolvePath } from '../workbench/pasted-path.ts';
@@ -26,13 +26,15 @@ export async function znodeIn(text: string): Promise<string | null> {
 export function TreeSearchField({ onFocus }: { readonly onFocus: () => void }) {
   const t = useNodeTexts();
   const isPhone = useIsPhone();
-  const { search, go } = useTreeParams();
-  const { q = '', within } = search;
+  const go = useTreeGo();
+  const q = useTreeParam('q') ?? '';
+  const within = useTreeParam('within');
+  const pane = useTreeParam('pane');
   // The URL follows with a delay, which would move the caret and end the composition of an input method.
   const [typed, setTyped] = useState<string | null>(null);
   if (typed === q) setTyped(null);
   // A search gets one history entry, so that Back returns to the znode that was open.
-  const isSearching = typed !== null || (q !== '' && search.pane !== 'node');
+  const isSearching = typed !== null || (q !== '' && pane !== 'node');
   const submit = async (field: HTMLInputElement): Promise<void> => {
     const text = field.value;
     // A mistyped path opens too, because its page offers the nearest ancestor.

@@ -1,4 +1,5 @@
 import { Download, Trash2, X } from 'lucide-react';
+import { memo } from 'react';
 import { WriteButton } from '../../../shared/guard/write-button.tsx';
 import { formatBytes } from '../../../shared/i18n/format.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
@@ -14,7 +15,7 @@ import css from './selection-bar.module.css';
 import { useSelectionCount } from './use-selection-count.ts';
 
 /** Counts the selected znodes, and offers their actions. */
-export function SelectionBar() {
+export const SelectionBar = memo(function SelectionBar() {
   const t = useTranslate();
   const tNode = useNodeTexts();
   const selection = useSelection();
@@ -63,4 +64,4 @@ export function SelectionBar() {
       />
     </div>
   );
-}
+});

@@ -1,4 +1,4 @@
-import { type KeyboardEvent, type PointerEvent, useRef } from 'react';
+import { type KeyboardEvent, memo, type PointerEvent, useRef } from 'react';
 import { useStore } from '../../../shared/store.ts';
 import { storedValue } from '../../../shared/stores/stored-choice.ts';
 import { useNodeTexts } from '../en.ts';
@@ -19,7 +19,7 @@ export const nodeShare = storedValue('vivarium.nodeShare', (text) =>
 );
 
 /** The handle between the tree and the node pane. It must stand between their elements. */
-export function Divider() {
+export const Divider = memo(function Divider() {
   const share = useStore(nodeShare, (now) => now);
   const t = useNodeTexts();
   /** Pointer position plus width of the node pane when the drag began, px. */
@@ -61,7 +61,7 @@ export function Divider() {
       onKeyDown={onKeyDown}
     />
   );
-}
+});
 
 const widthOf = (element: Element | null): number => element?.getBoundingClientRect().width ?? 0;
 

@@ -1,5 +1,5 @@
 import { Copy, ListTree, Pencil } from 'lucide-react';
-import { Fragment, type KeyboardEvent, useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { Fragment, type KeyboardEvent, memo, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { nodeExists } from '../../../shared/api/tree.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
 import { decodedName, escapeInvisible, nameOf, pathsFromRoot, visibleName } from '../../../shared/path.ts';
@@ -16,7 +16,7 @@ import { pastedPath, resolvePath } from './pasted-path.ts';
 import css from './path-bar.module.css';
 
 /** The title of the open znode, which is its path. It turns into a text field for another one. */
-export function PathBar() {
+export const PathBar = memo(function PathBar() {
   const t = useTranslate();
   const tNode = useNodeTexts();
   const { path, go } = useTreeParams();
@@ -63,7 +63,7 @@ export function PathBar() {
       <BookmarkMenu />
     </div>
   );
-}
+});
 
 const ENCODED_CELLS = 48;
 

@@ -1,15 +1,18 @@
 import { Link } from '@tanstack/react-router';
 import { ChevronDown, ChevronRight } from 'lucide-react';
-import { useSyncExternalStore } from 'react';
+import { memo, useEffect, useState, useSyncExternalStore } from 'react';
 import { currentEnsemble } from '../../../shared/http/address.ts';
 import { useTranslate, withWords } from '../../../shared/i18n/language.ts';
-import { escapeInvisible, shortPath } from '../../../shared/path.ts';
+import { escapeInvisible, parentOf, shortPath } from '../../../shared/path.ts';
 import { useStore } from '../../../shared/store.ts';
 import { storedChoice } from '../../../shared/stores/stored-choice.ts';
+import { useNode } from '../../../shared/stores/use-node.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { LazyBoundary } from '../../../shared/ui/lazy-boundary.tsx';
 import { lazyComponent } from '../../../shared/ui/lazy-component.tsx';
 import { Pane } from '../../../shared/ui/pane.tsx';
+import { BROWSING_MS } from '../../../shared/ui/use-debounced.ts';
+import { useIsPainted } from '../../../shared/ui/use-is-painted.ts';
 import { useNodeTexts } from '../en.ts';
 import css from './tree-events.module.css';
 
@@ -24,8 +27,22 @@ function onRoomy(listener: () => void): () => void {
   return () => roomy.removeEventListener('change', listener);
 }
 
+/** Recent changes in the folder of the open znode. They follow it once its value is painted, or is slow to arrive. */
+export function TreeEvents({ path }: { readonly path: string }) {
+  const { data: node, isPending } = useNode(path);
+  const wanted = node?.stat.numChildren ? path : parentOf(path);
+  const isPainted = useIsPainted(isPending ? undefined : path);
+  const [folder, setFolder] = useState(wanted);
+  if (folder !== wanted && isPainted) setFolder(wanted);
+  useEffect(() => {
+    const timer = setTimeout(() => setFolder(wanted), BROWSING_MS);
+    return () => clearTimeout(timer);
+  }, [wanted]);
+  return <FolderEvents folder={folder} />;
+}
+
 /** Recent changes at and below `folder`. Collapsed to one line on low screens and phones, until the user chooses. */
-export function TreeEvents({ folder }: { readonly folder: string }) {
+const FolderEvents = memo(function FolderEvents({ folder }: { readonly folder: string }) {
   const t = useTranslate();
   const tNode = useNodeTexts();
   const choice = useStore(chosen, (state) => state);
@@ -64,4 +81,4 @@ export function TreeEvents({ folder }: { readonly folder: string }) {
       ) : null}
     </Pane>
   );
-}
+});

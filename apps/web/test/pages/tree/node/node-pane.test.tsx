@@ -67,6 +67,11 @@ const area = () => screen.getByLabelText('Znode data, editable');
 const editor = () => EditorView.findFromDOM(area()) as EditorView;
 const shown = () => editor().state.sliceDoc();
 
+function expectLoading(): void {
+  expect(screen.getByRole('tabpanel').contains(screen.getByText('Loading znode…'))).toBe(true);
+  expect([document.getElementById('editor'), textOf('node-version')]).toEqual([null, undefined]);
+}
+
 function type(insert: string): void {
   act(() => editor().dispatch({ changes: { from: 0, to: editor().state.doc.length, insert } }));
 }
@@ -158,7 +163,7 @@ describe('a znode whose value a table has shown', () => {
     ['its ACL is asked for', ignore, 'acl'],
   ])('waits for its read if %s', async (_, meanwhile, tab) => {
     await openAfter(meanwhile, tab);
-    expect(screen.queryByRole('tablist')).toBeNull();
+    expectLoading();
   });
 });
 
@@ -178,7 +183,7 @@ describe('the editor of a znode', () => {
     fireEvent.keyDown(document.body, { key: 'ArrowDown', repeat: true });
     expect(shown()).toBe('old');
     await bench.go('tree?path=/b');
-    expect(screen.queryByRole('tablist')).toBeNull();
+    expectLoading();
     fireEvent.keyUp(document.body, { key: 'ArrowDown' });
     expect(shown()).toBe('old');
   });

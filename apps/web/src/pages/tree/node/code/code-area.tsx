@@ -136,13 +136,45 @@ let spareEditor: EditorView | undefined;
 
 /** Lays an editor out ahead of the first value. The first one restyles the whole page, and looks for its fonts. */
 export function prepareEditor(): void {
-  const extensions = [lineNumbers(), jsonFolding(String), jsonGrammar, EDITING, codeTheme()];
-  spareEditor ??= new EditorView({ doc: '{\n"a": ["b", 1]\n}', extensions, parent: document.body });
+  if (spareEditor !== undefined) return;
+  const text = '{\n  "a": ["b", 1]\n}';
+  const sample = { text, lineBreak: '\n', language: 'json', isReadOnly: true, label: '', hint: '' } as const;
+  spareEditor = new EditorView({ parent: document.body });
+  spareEditor.setState(createState(sample, createDocument(text, '\n'), [jsonFolding(String), jsonGrammar]));
   spareEditor.coordsAtPos(0);
   spareEditor.dom.remove();
 }
 
 const EDITING = [drawSelection(), bracketMatching(), highlightSelectionMatches(), search({ top: true })];
+
+type StateOptions = Pick<CodeAreaProps, 'text' | 'lineBreak' | 'language' | 'isReadOnly' | 'label' | 'hint'>;
+
+function createState(options: StateOptions, doc: Text, more: Extension): EditorState {
+  const { text, lineBreak, isReadOnly, label, hint } = options;
+  const isHex = options.language === 'hex';
+  return EditorState.create({
+    doc,
+    extensions: [
+      EditorState.lineSeparator.of(lineBreak),
+      EditorView.clipboardInputFilter.of((pasted) => pasted.replace(/\r?\n/g, lineBreak)),
+      isHex ? hexMargins : lineNumbers(),
+      more,
+      SPECIAL_CHARS,
+      isHex ? [] : highlightTrailingWhitespace(),
+      highlightActiveLine(),
+      history({ newGroupDelay: UNDO_GROUP_MS }),
+      EDITING,
+      EditorView.lineWrapping,
+      placeholder(hint),
+      keymap.of(KEY_BINDINGS),
+      tabThrough(),
+      indentUnit.of(indentUnitOf(text)),
+      EditorView.contentAttributes.of({ id: 'editor', 'aria-label': label, spellcheck: 'false' }),
+      readOnly.of(EditorState.readOnly.of(isReadOnly)),
+      codeTheme(),
+    ],
+  });
+}
 
 /** Takes Ctrl+F outside the editor too while a part of the text is not rendered, which the browser's search would miss. */
 function useFindKey(view: RefObject<EditorView | null>): void {
@@ -178,31 +210,9 @@ function useEditor(props: CodeAreaProps, translated: () => Extension) {
     lastText.current = latest.current.text;
     const { extension, flush } = passingOn(latest, lastText);
     const doc = createDocument(lastText.current, lineBreak);
-    const state = EditorState.create({
-      doc,
-      extensions: [
-        EditorState.lineSeparator.of(lineBreak),
-        EditorView.clipboardInputFilter.of((pasted) => pasted.replace(/\r?\n/g, lineBreak)),
-        isHex ? hexMargins : lineNumbers(),
-        translated(),
-        SPECIAL_CHARS,
-        isHex ? [] : highlightTrailingWhitespace(),
-        highlightActiveLine(),
-        history({ newGroupDelay: UNDO_GROUP_MS }),
-        storedHistory(caret, doc),
-        EDITING,
-        EditorView.lineWrapping,
-        placeholder(hint),
-        keymap.of(KEY_BINDINGS),
-        tabThrough(),
-        indentUnit.of(indentUnitOf(lastText.current)),
-        EditorView.contentAttributes.of({ id: 'editor', 'aria-label': label, spellcheck: 'false' }),
-        grammar.of(language === 'json' ? jsonColours : NO_GRAMMAR),
-        readOnly.of(EditorState.readOnly.of(isReadOnly)),
-        codeTheme(),
-        extension,
-      ],
-    });
+    const colours = language === 'json' ? jsonColours : NO_GRAMMAR;
+    const more = [translated(), storedHistory(caret, doc), grammar.of(colours), extension];
+    const state = createState(latest.current, doc, more);
     spareEditor?.setState(state);
     const editor = spareEditor ?? new EditorView({ state });
     spareEditor = undefined;

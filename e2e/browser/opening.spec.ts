@@ -1,0 +1,132 @@
+import type { Page } from '@playwright/test';
+import { pressOn } from './real-input.ts';
+import { editor, expect, row, test, treeUrl } from './vivarium.ts';
+
+const NAMES = ['a', 'b', 'c'];
+/** Neither a table nor the stream carries a value of this size, so only its own read can show it. */
+const textOf = (name: string): string => `value of ${name}\n${'filler\n'.repeat(20_000)}`;
+
+test.beforeEach(async ({ page, vivarium, other }) => {
+  await other.create('/o');
+  for (const name of NAMES) await other.create(`/o/${name}`, textOf(name));
+  await vivarium.open(page, treeUrl('/o/a'));
+  await expect(editor(page)).toContainText('value of a');
+});
+
+/** Holds back the reads of a znode until the returned function is called. */
+async function holdReads(page: Page, path: string): Promise<() => void> {
+  let release = (): void => {};
+  const released = new Promise<void>((resolve) => {
+    release = resolve;
+  });
+  await page.route(
+    ({ pathname, searchParams }) => pathname.endsWith('/tree/node') && searchParams.get('path') === path,
+    (route) => released.then(() => route.continue()),
+  );
+  return release;
+}
+
+/** Returns a function that lists each pair of a path and a value that the page has held together. */
+async function recordShown(page: Page): Promise<() => Promise<string[]>> {
+  const pairs = await page.evaluateHandle(() => {
+    const seen = new Set<string>();
+    new MutationObserver(() => {
+      const path = document.querySelector('[data-testid=node-path]')?.textContent;
+      const value = /value of \w/.exec(document.querySelector('[role=tabpanel]')?.textContent ?? '');
+      if (value !== null) seen.add(`${path}: ${value[0]}`);
+    }).observe(document.body, { subtree: true, childList: true, characterData: true });
+    return seen;
+  });
+  return () => pairs.evaluate((seen) => [...seen].sort());
+}
+
+test('the tabs and the frame of the editor stay in place while a value loads @ci', async ({ page }) => {
+  const tabs = await page.getByRole('tablist').elementHandle();
+  const frames = page.locator('[role=tabpanel] div:has(> div > .cm-editor, > p.note)');
+  for (const [name, viewport] of [
+    ['b', { width: 1_366, height: 650 }],
+    ['c', { width: 1_920, height: 1_080 }],
+  ] as const) {
+    await page.setViewportSize(viewport);
+    const places = async () => [await tabs?.boundingBox(), await frames.last().boundingBox()];
+    const before = await places();
+    const release = await holdReads(page, `/o/${name}`);
+    await pressOn(row(page, `/o/${name}`));
+    await expect(page.getByRole('tabpanel')).toHaveText('Loading znode…', { useInnerText: true });
+    expect(await places()).toEqual(before);
+    release();
+    await expect(editor(page)).toContainText(`value of ${name}`);
+    expect(await places()).toEqual(before);
+  }
+});
+
+test('overlapping clicks show each value under its own path, and keys reach only its draft @ci', async ({
+  page,
+  other,
+}) => {
+  const shown = await recordShown(page);
+  const [releaseB, releaseC] = [await holdReads(page, '/o/b'), await holdReads(page, '/o/c')];
+  const typeAtEnd = async (text: string): Promise<void> => {
+    await pressOn(page.locator('.cm-line').first());
+    await page.keyboard.press('End');
+    await page.keyboard.type(text);
+  };
+  // A long text is passed on only after a pause, which the click cuts short.
+  await typeAtEnd(' one');
+  await pressOn(row(page, '/o/b'));
+  await pressOn(row(page, '/o/c'), 0);
+  await expect(page.getByTestId('node-path')).toHaveText('/o/c');
+  await pressOn(page.getByText('Loading znode…'));
+  await page.keyboard.type('77');
+  releaseC();
+  await expect(editor(page)).toContainText('value of c');
+  await typeAtEnd(' tw');
+  releaseB();
+  await page.keyboard.type('o');
+  await page.keyboard.press('Control+s');
+  await pressOn(page.getByRole('dialog').locator('[data-main]:enabled'));
+  await expect(page.getByTestId('edits')).toBeHidden();
+  const stored = await Promise.all(NAMES.map((name) => other.getData(`/o/${name}`)));
+  expect(stored.map(({ data }) => Buffer.from(data ?? []).toString())).toEqual(
+    ['a one', 'b', 'c two'].map(textOf),
+  );
+  expect(await shown()).toEqual(['/o/a: value of a', '/o/c: value of c']);
+});
+
+test('a tab that is chosen while the znode loads stays chosen, and Events follow @ci', async ({ page }) => {
+  const release = await holdReads(page, '/o/b');
+  await pressOn(row(page, '/o/b'));
+  const children = page.getByRole('tab', { name: 'Children' });
+  await pressOn(children);
+  release();
+  await expect(page.getByTestId('children')).toBeVisible();
+  await expect(children).toBeFocused();
+
+  const events = page.getByRole('region', { name: 'Events' }).locator('header [title]');
+  await expect(events).toHaveAttribute('title', '/o');
+  await holdReads(page, '/zookeeper');
+  await pressOn(row(page, '/zookeeper'));
+  await expect(events).toHaveAttribute('title', '/');
+});
+
+test('going back takes the focus off the previous value’s controls, and its undo steps stay behind @ci', async ({
+  page,
+}) => {
+  await pressOn(row(page, '/o/b'));
+  await expect(editor(page)).toContainText('value of b');
+  await pressOn(editor(page).locator('.cm-line').first());
+  await page.keyboard.type('edit');
+  const format = page.getByTestId('chain').locator('select');
+  await format.focus();
+  const release = await holdReads(page, '/o/a');
+  await page.goBack();
+  await expect(page.getByRole('tree')).toBeFocused();
+  await format.evaluate((select) => select.focus());
+  await expect(page.getByRole('tree')).toBeFocused();
+  release();
+  await expect(editor(page)).toContainText('value of a');
+  await pressOn(editor(page).locator('.cm-line').first());
+  await page.keyboard.press('Control+z');
+  await expect(editor(page).locator('.cm-line').first()).toHaveText('value of a');
+  await expect(page.getByTestId('editor-state')).toHaveAttribute('data-state', 'clean');
+});
