@@ -30,7 +30,7 @@ const HELP = `Measures Apache ZooKeeper 3.8.0 and ours in turn, in one run.
   reading        instead: reading a whole tree of Apache 3.9.6 and 3.4.14, against a bare reader; 3 repetitions, quick 1
                  (cells: search, backup, link, guest, growth, old)
   tasks          instead: reading, writing, searching, exporting, backing up, importing and comparing, beside a bare client
-                 (cells: small, large, heavy; for one way add -api or -commands)
+                 (cells: small, large, heavy; for one way add -page, -api or -commands)
   watching       instead: what watching four large applications costs Apache 3.9.6 and 3.4.14, without the tap
                  (cells: first, rest, outage, old, dump; for one tree add -solr, -kafka, -clickhouse or -dubbo;
                  guest: the requests and CPU time of a dashboard with only Tree open, and then with no page)

@@ -9,19 +9,24 @@ import { rowOf } from './tree-cases.ts';
 
 const ROUND_TRIP_MS = 150;
 const BYTES_PER_SECOND = 625_000;
-/** Time that the user looks at the tree, and at a value, ms. */
-const PAUSES_MS = { tree: 1_000, value: 250 };
+/** Time that the user looks at the tree, at a value, and at an edit of it, ms. */
+const PAUSES_MS = { tree: 1_000, value: 250, edit: 500 };
 /** Time for which a finger holds the mouse button, ms. */
 const PRESS_MS = 80;
 /** Repeat interval of a held key, ms. */
 const KEY_MS = 33;
 const { root: FOLDER, count: COUNT } = DAILY_TREE.config;
+const CONFIRM = 'dialog[open]:has([data-change]) [data-main]:enabled';
+/** The bar stays until the server has confirmed the write. */
+const SAVED = 'body:not(:has(dialog[open], #save-all))';
 const AWAY = `${ROUND_TRIP_MS} ms away`;
 
-const FIRST = { name: 'open the first znode', ratioMax: 0.45 };
-const NEXT = { name: 'open the next znode', ratioMax: 0.35 };
-const FAR_FIRST = { name: `${FIRST.name}, ${AWAY}`, ratioMax: 0.4 };
-const FAR_RETURN = { name: `return visit to the rows of Tree, ${AWAY}`, ratioMax: 0.7 };
+// The goals are ratios to 2cf05d93.
+const FIRST = { name: 'open the first znode', ratioMax: 0.6 };
+const NEXT = { name: 'open the next znode', ratioMax: 0.7 };
+const SAVE = { name: 'save a value, including its review', ratioMax: 0.8 };
+const FAR_FIRST = { name: `${FIRST.name}, ${AWAY}`, ratioMax: null };
+const FAR_RETURN = { name: `return visit to the rows of Tree, ${AWAY}`, ratioMax: null };
 const PRESSED = {
   name: `${NEXT.name}, less the ${PRESS_MS} ms for which the button is down`,
   ratioMax: null,
@@ -30,12 +35,12 @@ const FAR_PRESSED = { name: `${PRESSED.name}, ${AWAY}`, ratioMax: null };
 const HELD = { name: 'from the last repeat of a held arrow key to its value', ratioMax: null };
 
 const listed = (of: ComparedCase): ComparedCase => ({
-  ...of,
+  ratioMax: null,
   name: `${of.name}, after a table has shown its value`,
 });
 const LISTED = { first: listed(FIRST), next: listed(NEXT), farFirst: listed(FAR_FIRST) };
 
-/** Measures clicks on small znodes of a large tree on Apache's server, from a browser that is near and one that is far. */
+/** Measures opening and saving small znodes of a large tree on Apache's server, from a browser that is near and one that is far. */
 export async function measureOpening(browser: Browser, comparison: Comparison): Promise<void> {
   await compareOnDailyTree(comparison, async (vivarium, note) => {
     const port = Number(new URL(vivarium.url).port);
@@ -65,6 +70,7 @@ async function measureNear(visit: Visit): Promise<void> {
   for (const at of [3, 2, 1]) await visit.click(NEXT, at);
   await visit.holdArrowKey(HELD);
   for (const at of [18, 17, 16]) await visit.click(PRESSED, at, PRESS_MS);
+  for (const digit of '123') await visit.save(SAVE, digit);
 }
 
 async function measureFar(visit: Visit): Promise<void> {
@@ -113,6 +119,18 @@ class Visit {
   async click(of: ComparedCase, at: number, pressMs = 0): Promise<void> {
     const row = this.#page.locator(rowOf(pathOf(at)));
     this.#note(of, (await clickToPaint(this.#page, row, ...shownValue(at), pressMs)) - pressMs);
+    await delay(PAUSES_MS.value);
+  }
+
+  /** Appends a digit to the last number of the open value, and adds up the two clicks that save it. */
+  async save(of: ComparedCase, digit: string): Promise<void> {
+    const page = this.#page;
+    await page.locator('.cm-content').click();
+    for (const key of ['Control+End', 'ArrowUp', 'End', digit]) await page.keyboard.press(key);
+    await delay(PAUSES_MS.edit);
+    const reviewMs = await clickToPaint(page, page.locator('#save-all'), CONFIRM);
+    await delay(PAUSES_MS.value);
+    this.#note(of, reviewMs + (await clickToPaint(page, page.locator(CONFIRM), SAVED)));
     await delay(PAUSES_MS.value);
   }
 

@@ -9,6 +9,7 @@ import { summarize } from '../figures.ts';
 import { api } from './api.ts';
 import { bare } from './bare.ts';
 import { commands } from './commands.ts';
+import { page } from './page.ts';
 import { COPY, createTree, ROOT, removeTree, SHAPES, treeOf } from './shapes.ts';
 import { CPU, type Scene, TASKS, type Way } from './task.ts';
 
@@ -34,6 +35,7 @@ export async function measureTasks({ share, repetitions, wanted, against }: Task
     if (wanted(`${shape}-api`)) ways.push(['API', api]);
     if (wanted(`${shape}-api`) && against !== undefined) ways.push([OTHER, api, against]);
     if (wanted(`${shape}-commands`)) ways.push(['command', commands]);
+    if (wanted(`${shape}-page`)) ways.push(['page', page]);
     if (ways.length === 0) continue;
     ways.push(['bare client', bare]);
     const server = await startServer({ kind: `apache-${APACHE}`, readyTimeoutMs: PATIENCE_MS });

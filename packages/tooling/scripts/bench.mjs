@@ -6,8 +6,8 @@ import { node } from './steps/run.mjs';
 
 await ensureInstalled();
 await ensureBuilt();
-// Only the measurements of the dashboard need a browser.
-if (process.argv.includes('dashboard')) requireBrowser(await fullBrowser());
+// Only the measurements of the page need a browser.
+if (process.argv.includes('dashboard') || process.argv.includes('tasks')) requireBrowser(await fullBrowser());
 process.exit(
   await node([
     '--conditions=@vivarium/source',
