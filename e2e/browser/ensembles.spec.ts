@@ -72,7 +72,7 @@ test('an ensemble can be added, found, switched to, changed and removed @release
   await page.getByLabel('Select /copy').check();
   await page.getByRole('button', { name: 'Apply 1 to Payments…' }).click();
   await expect(page.getByRole('dialog')).toContainText(
-    /from local.* \/payments to Payments · STAGING \/copy/,
+    /in Payments · STAGING \/copy .* to match local.* \/payments/,
   );
   await page.goto(`${vivarium.origin}/c/local/tree?path=/payments`);
   await expect(row(page, '/payments')).toBeVisible();
