@@ -139,7 +139,7 @@ export function prepareEditor(): void {
   if (spareEditor !== undefined) return;
   const text = '{\n  "a": ["b", 1]\n}';
   const sample = { text, lineBreak: '\n', language: 'json', isReadOnly: true, label: '', hint: '' } as const;
-  spareEditor = new EditorView({ parent: document.body });
+  spareEditor = new EditorView({ extensions: codeTheme(), parent: document.body });
   spareEditor.setState(createState(sample, createDocument(text, '\n'), [jsonFolding(String), jsonGrammar]));
   spareEditor.coordsAtPos(0);
   spareEditor.dom.remove();
