@@ -4,7 +4,7 @@ import { type Bounds, FAILOVERS_KEPT, HOUR_MS, type Outage, outageState } from '
 import { sessionRecordsIn } from '../../apps/server/src/history/activity/store/session-end-store.ts';
 import { sessionContradictions, sessionFalsehoods } from './check-sessions.ts';
 import type { Pages, Row } from './pages.ts';
-import type { Performance } from './play-script.ts';
+import type { Performance } from './run-script.ts';
 import { BUFFERED_MS, type SimulatedDashboard } from './simulated-dashboard.ts';
 
 /** An election's row names the stops from this long before it until this long after it, ms. */

@@ -2,7 +2,7 @@
 
 import { type SessionRecords, sessionsOf } from '@vivarium/timeline';
 import type { Pages } from './pages.ts';
-import type { Performance } from './play-script.ts';
+import type { Performance } from './run-script.ts';
 import { BUFFERED_MS } from './simulated-dashboard.ts';
 
 /** The records of session ends are stored at this interval, ms. */

@@ -1,5 +1,5 @@
 import type { SimPrng } from '../../packages/sim/src/prng/prng.ts';
-import type { Script } from './play-script.ts';
+import type { Script } from './run-script.ts';
 
 type Step = readonly [second: number, act: string];
 

@@ -7,7 +7,7 @@ import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import type { SetUp } from '../../packages/sim/test/observer/set-up.ts';
 import { faultsOf } from './check-pages.ts';
 import { type Row, readPages } from './pages.ts';
-import { playScript } from './play-script.ts';
+import { runScript } from './run-script.ts';
 
 const DIRECTORY = join(import.meta.dirname, 'scenarios');
 const SEPARATOR = '----\n';
@@ -39,7 +39,7 @@ it.each(readdirSync(DIRECTORY))('shows the pages of %s', async (name) => {
   const script = head.split('\n').filter((line) => /^\d/.test(line));
   const shown: string[] = [];
   const setUp = head.includes(' connect ') ? { ...STOCK, whitelist: ['srvr', 'mntr'] } : STOCK;
-  await playScript(1, setUp, script, async (dashboard, performance, act) => {
+  await runScript(1, setUp, script, async (dashboard, performance, act) => {
     if (act !== 'look') return;
     const nowMs = performance.stage.machine.wallMs();
     const { failover, activity, sessions, health } = await readPages(dashboard, nowMs);

@@ -7,8 +7,8 @@ import { chooseSetUp } from '../../packages/sim/test/observer/set-up.ts';
 import { inFullSight } from '../../packages/sim/test/observer/simulate-incident.ts';
 import { faultsOf } from './check-pages.ts';
 import { type Pages, readPages } from './pages.ts';
-import { playScript } from './play-script.ts';
 import { randomScript } from './random-script.ts';
+import { runScript } from './run-script.ts';
 
 const [first = 1, last = first] = (process.env.VIVARIUM_INCIDENT_SEEDS ?? '1..7').split('..').map(Number);
 /** These have found a fault, so they run by default too. */
@@ -23,7 +23,7 @@ it.each(seeds)(
     const script = randomScript(prng, setUp.voters);
     const looks: Pages[] = [];
     let found: string[] = [];
-    await playScript(seed, setUp, script, async (dashboard, performance) => {
+    await runScript(seed, setUp, script, async (dashboard, performance) => {
       const nowMs = performance.stage.machine.wallMs();
       const pages = await readPages(dashboard, nowMs, 'any');
       looks.push(pages);

@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import type { AccessPage, Fault, Right, Role, ServerMessage } from '@vivarium/contract';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { WebSocket } from 'ws';
+import { Accounts } from '../../../src/auth/login/accounts.ts';
 import type { Asker } from '../../asker.ts';
 import { SHELL_LINES } from '../../http/routes/shell-lines.ts';
 import { declared, line, signedIn, TestSettings } from './team.ts';
@@ -124,6 +125,8 @@ describe.each(cases)('$who, who is $role on $ensemble,', ({ who, ensemble, role 
 });
 
 it('people who signed in may ask what they may do, but only admins of all ensembles about others', async () => {
+  // Only a local account that exists is named as somebody to ask.
+  await new Accounts(page.dataDir, Date.now).invite('ada');
   const nobody = asker('local:nobody', 'pay');
   const asked = await nobody.get('/api/server/access?right=reveal&on=pay&at=/x');
   const { rows, answer } = asked.json<AccessPage>();

@@ -196,7 +196,7 @@ describe('an approved job', () => {
     expect(job.startedAtMs).toBe(requested.startedAtMs);
     expect(job.approvedAtMs).toBeGreaterThan(requested.startedAtMs);
     const query = `grouped=true&from=0&to=${Date.now() + 60_000}`;
-    const { entries } = (await vic.get(`${API}/activity?${query}`)).json<ActivityPage>();
+    const { entries } = (await ada.get(`${API}/activity?${query}`)).json<ActivityPage>();
     const listed = entries.filter(
       (each) => each.kind === 'event' && each.facts.what === 'written' && each.job === id,
     );

@@ -43,7 +43,7 @@ export interface Performance {
 export type Look = (dashboard: SimulatedDashboard, performance: Performance, act: string) => Promise<void>;
 
 /** The dashboard starts at second 5. */
-export async function playScript(seed: number, setUp: SetUp, script: Script, look: Look): Promise<void> {
+export async function runScript(seed: number, setUp: SetUp, script: Script, look: Look): Promise<void> {
   const directory = mkdtempSync(join(tmpdir(), 'vivarium-incident-'));
   const stage = startEnsemble(
     seed,
