@@ -15,11 +15,11 @@ test('Compare promotes filtered rows, a deletion and a single line @ci', async (
 }) => {
   const nodes = {
     '/staging': '',
-    '/staging/db': 'host=db-stg\npool=25\n',
+    '/staging/db': 'pool=25\nhost=db-stg\n',
     '/staging/rps': '900',
     '/staging/secrets': 'test',
     '/production': '',
-    '/production/db': 'host=db-prod\npool=10\n',
+    '/production/db': 'pool=10\nhost=db-prod\n',
     '/production/old': '',
     '/production/rps': '500',
     '/production/secrets': 'real',
@@ -35,11 +35,16 @@ test('Compare promotes filtered rows, a deletion and a single line @ci', async (
   await rows.nth(1).click();
   await page.keyboard.press('ArrowUp');
   await expect(page.getByTestId('difference')).toContainText('+ pool=25');
+  const lines = page.getByTestId('take-lines').getByRole('listitem');
+  const boxes = async () => Promise.all((await lines.all()).map((line) => line.boundingBox()));
+  const before = await boxes();
   await press(page, 'Take line pool=25');
+  await expect(lines).toHaveText([/^pool.*Unsaved$/, /^host/]);
+  expect(await boxes()).toEqual(before);
   await expectClean(page);
   await page.locator('#save-all').click();
   await page.getByRole('dialog').getByRole('button', { name: /^Save/ }).click();
-  await expect.poll(() => valueAt(other, '/production/db')).toBe('host=db-prod\npool=25\n');
+  await expect.poll(() => valueAt(other, '/production/db')).toBe('pool=25\nhost=db-prod\n');
   await expect(rows.first()).not.toContainText('pool');
   for (const name of ['old', 'rps']) await page.getByLabel(`Select /production/${name}`).check();
   await press(page, 'Apply 2 here…');

@@ -27,6 +27,8 @@ export const chooseDifferencesBody = Type.Object(
     paths: Type.Array(znodePath, { minItems: 1, maxItems: JOB_ITEMS_MAX }),
     /** If false, existing znodes keep their ACL, and new ones get that of the nearest existing ancestor. */
     withAcls: Type.Boolean(),
+    /** Words of the filter. The descendants that match one are neither copied nor deleted. */
+    excluded: Type.Optional(Type.Array(Type.String({ minLength: 1, maxLength: 1_024 }), { maxItems: 100 })),
   },
   noExtraKeys,
 );

@@ -68,6 +68,8 @@ export const exportBody = Type.Object(
     path: znodePath,
     /** Default: `jsonl`. `zip` has a file for each znode, as Solr's `zk downconfig` writes them. */
     format: Type.Optional(Type.Union([Type.Literal('jsonl'), Type.Literal('zip')])),
+    /** With `zip`: leaves out masked values and known secrets, whatever the role. */
+    withoutSecrets: Type.Optional(Type.Boolean()),
     /** Format version of a `jsonl` file. Only the current one is written. */
     version: Type.Optional(Type.Literal(2)),
     /** Exports from an earlier tree. Digest ids have their hashes only where the connection has the admin permission. */
@@ -250,6 +252,8 @@ export const importBody = Type.Object(
     typedName: Type.Optional(Type.String({ maxLength: 65_536 })),
     /** The rows of the plan that the user checked or unchecked. */
     ticks: Type.Optional(planTicks),
+    /** Only checks the request, apart from the lock and the reason, and returns the plan's job. */
+    dryRun: Type.Optional(Type.Boolean()),
     guard: Type.Optional(writeGuard),
   },
   noExtraKeys,

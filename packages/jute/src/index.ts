@@ -108,7 +108,7 @@ export {
 } from './ids.ts';
 export { JuteError, type JuteErrorCode } from './jute-error.ts';
 export { containsOrFits, type Matcher, matcherOf } from './matcher.ts';
-export { type NameMatcher, nameMatcher, pathMatcher, pathWordsOf } from './name-matcher.ts';
+export { matcherBelow, type NameMatcher, nameMatcher, pathMatcher, pathWordsOf } from './name-matcher.ts';
 export { compareNames, decodedName, indexAfterName, sortByName } from './names.ts';
 export {
   AddWatchMode,

@@ -36,6 +36,17 @@ export function nameMatcher(text: string, how?: Omit<Query, 'query'>): NameMatch
   };
 }
 
+/** Creates a test whether one of the words matches the name of a znode, or its path relative to `root`. */
+export function matcherBelow(root: string, words: readonly string[]): (path: string) => boolean {
+  const matchers = words.map((word) => nameMatcher(word));
+  return (path) => {
+    const relative = path === root ? path : path.slice(root === '/' ? 1 : root.length + 1);
+    return matchers.some(
+      ({ matches }) => matches(relative) || matches(path.slice(path.lastIndexOf('/') + 1)),
+    );
+  };
+}
+
 /** Returns the words of a text that may describe a path, such as `orders db` or `prod/orders`; none if it has one. */
 export function pathWordsOf(text: string): string[] {
   const words = text.split(/[\s/]+/).filter((word) => word !== '');

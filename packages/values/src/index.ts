@@ -23,7 +23,7 @@ export { lineBreakOf } from './text/line-breaks.ts';
 export { mergeVersions } from './text/merge.ts';
 export { findNestedKey, isDottedKey } from './text/nested-key.ts';
 export { type Problem, placeIn } from './text/problem.ts';
-export { type LineDifference, lineDifferences, takeLine } from './text/take-lines.ts';
+export { type LineDifference, lineDifferences, lineOffers, takeLine } from './text/take-lines.ts';
 export { layOutXml } from './text/xml-layout.ts';
 export {
   editableText,

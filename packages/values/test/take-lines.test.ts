@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { lineDifferences, takeLine } from '../src/index.ts';
+import { lineDifferences, lineOffers, takeLine } from '../src/index.ts';
 
 function take(ours: string, theirs: string, word: string) {
   const line = lineDifferences(ours, theirs).find((each) => (each.theirs ?? each.ours)?.includes(word));
@@ -59,5 +59,23 @@ it('arrives at their text when all lines are taken, in any order', () => {
       ours = takeLine(ours, theirs, lines[next(lines.length)]!)!;
     }
     expect(ours).toBe(theirs);
+  }
+});
+
+it.each([
+  ['a=1\nb=1\nc=1\n', 'a=2\nb=2\nc=2\n'],
+  ['a=1\nold=1\nz=1\n', 'new=1\na=2\nz=1\nlast=1\n'],
+  ['[a]\non=1\n[b]\non=1\n', '[a]\non=2\n[b]\non=2\n'],
+  ['{"a":1,"b":1}', '{"a":2,"c":1,"b":2}'],
+])('keeps each line of %j in its place while lines are taken', (base, theirs) => {
+  const lines = lineDifferences(base, theirs);
+  for (const order of [[...lines.keys()], [...lines.keys()].reverse()]) {
+    let draft = base;
+    for (const [step, index] of order.entries()) {
+      draft = takeLine(draft, theirs, lineOffers(base, draft, theirs)[index]!.pending!)!;
+      expect(lineOffers(base, draft, theirs).map(({ line, pending }) => [line, pending === null])).toEqual(
+        lines.map((line, at) => [line, order.indexOf(at) <= step]),
+      );
+    }
   }
 });

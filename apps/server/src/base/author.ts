@@ -11,4 +11,6 @@ export interface Author extends Principal {
   readonly onMaskedUse?: () => void;
   /** If this write is part of an undo, the id of the job or write that is being undone. */
   readonly undoes?: string;
+  /** Set only by `JobRunner.rehearse`, which writes nothing and so needs no unlock or reason. */
+  readonly isRehearsing?: true;
 }

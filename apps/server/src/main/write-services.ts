@@ -1,5 +1,7 @@
 import { join } from 'node:path';
+import { isSecret } from '@vivarium/applications';
 import { type GuardView, JOB_NODES_MAX, keeperReleaseOf } from '@vivarium/contract';
+import { movedPath } from '@vivarium/jute';
 import { maySeeHashes } from '../auth/access/acl-hashes.ts';
 import { maskPredicateFor } from '../auth/access/masks.ts';
 import { withPastRules } from '../auth/access/past-rules.ts';
@@ -203,6 +205,8 @@ export async function openJobs(
     wallMs,
     isMasked: (author, path) => maskPredicateFor(context, author)(path),
     masksPast: (author, path) => maskPredicateFor(withPastRules(context), author)(path),
+    isSecret: (path) =>
+      rules().isMasked(path) || isSecret(movedPath(path, '/', source.writer.clients.chroot || '/')),
     hasMasksFor: (author) => rules().masksBelow('/') && !may(author, 'reveal'),
     quotaPathsIn: (path) => quotaPathsIn(source.writer.clients, client(), path),
     showsHashes: (author, path) => maySeeHashes(may, author, path),

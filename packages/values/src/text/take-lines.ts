@@ -55,6 +55,39 @@ export function lineDifferences(ours: string, theirs: string): LineDifference[] 
   return differences;
 }
 
+interface LineOffer {
+  readonly line: LineDifference;
+  /** The difference to give to `takeLine` with the draft; null if the draft has this change. */
+  readonly pending: LineDifference | null;
+}
+
+/** Returns the differences of `base` in an order that taking lines does not change, and then those of other edits. */
+export function lineOffers(base: string, draft: string, theirs: string): LineOffer[] {
+  const pending = lineDifferences(draft, theirs);
+  if (draft === base) return pending.map((line) => ({ line, pending: line }));
+  const taken = lineDifferences(base, draft);
+  const remove = (
+    from: LineDifference[],
+    line: LineDifference,
+    isAnywhere: boolean,
+  ): LineDifference | null => {
+    const index = from.findIndex(
+      (each) => each.ours === line.ours && each.theirs === line.theirs && (isAnywhere || each.at === line.at),
+    );
+    return index < 0 ? null : (from.splice(index, 1)[0] ?? null);
+  };
+  const offers = lineDifferences(base, theirs).flatMap((line): LineOffer | [] => {
+    if (remove(taken, line, false) !== null) return { line, pending: null };
+    const open = remove(pending, line, true);
+    return open !== null || remove(taken, line, true) !== null ? { line, pending: open } : [];
+  });
+  return [
+    ...offers,
+    ...pending.map((line) => ({ line, pending: line })),
+    ...taken.map((line) => ({ line, pending: null })),
+  ];
+}
+
 function pairsOf(removed: readonly string[], added: readonly string[]): Pair[] {
   const keys = added.map(keyOf);
   const pairs: Pair[] = [];

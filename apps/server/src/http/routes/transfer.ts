@@ -17,11 +17,11 @@ type TransferReadingDeps = Pick<ChoiceDeps, 'jobs'>;
 const transferReading = (deps: TransferReadingDeps) =>
   ({
     'POST /api/transfer/export': (request) => {
-      const { path, at, selection, plan, format, version } = request.body;
+      const { path, at, selection, plan, format, version, withoutSecrets } = request.body;
       checkSelection(request.body);
       // A selection and a clean-up's preview name znodes of the live tree.
       if (at !== undefined && (selection ?? plan) !== undefined) throw apiError('BAD_REQUEST');
-      if (format === 'zip' && version !== undefined) throw apiError('BAD_REQUEST');
+      if (format === 'zip' ? version !== undefined : withoutSecrets) throw apiError('BAD_REQUEST');
       return startJob(deps, request, 'export', request.body, path, {
         query: format === 'zip' ? format : null,
       });
@@ -73,6 +73,12 @@ export const transferRoutes = (deps: ChoiceDeps): Routes =>
       };
       const namesAction = isFolderFormat(planned.query) || planned.query?.startsWith(COMPARISON_QUERY);
       const query = namesAction ? planned.query : null;
+      if (request.body.dryRun === true) {
+        const { body } = request;
+        const author = authorOf(request, body.guard);
+        await deps.jobs.rehearse({ kind: 'import', path: target, target, query, body, author }, verify);
+        return { job: planned };
+      }
       return startJob(deps, request, 'import', request.body, target, {
         target,
         query,

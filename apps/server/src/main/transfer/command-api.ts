@@ -60,6 +60,6 @@ export async function openApi(options: CommandOptions, stack: CloseStack): Promi
 }
 
 /** Rethrows a refusal of the API as a message for the operator. */
-export function rethrow(error: unknown): never {
-  throw error instanceof FaultError ? refusalOf(error.fault) : error;
+export function rethrow(error: unknown, below?: readonly string[]): never {
+  throw error instanceof FaultError ? refusalOf(error.fault, below) : error;
 }

@@ -36,6 +36,9 @@ const WHY_OMITTED: Readonly<Record<string, string>> = {
   NO_FILE_NAME: 'cannot be a file name',
 };
 
+const SECRETS_NOTE =
+  'A directory never contains masked values or known secrets. A .zip or .jsonl file keeps them, if you may reveal them.';
+
 const NOTES: Partial<Record<CountName<'export'>, string>> = {
   skipped: 'Skipped ephemeral znodes',
   withoutAcl: 'Exported without their restricted ACL',
@@ -58,6 +61,8 @@ export async function exportTree(given: ExportOptions): Promise<ExportReport> {
     const started = await api.post('POST /api/transfer/export', {
       path,
       format: format === 'jsonl' ? format : 'zip',
+      // A directory is meant for Git, and cannot say which of its values are masked.
+      withoutSecrets: format === undefined,
     });
     const job = await followJob(api, started.job, 'Reading', options);
     options.signal.throwIfAborted();
@@ -85,6 +90,7 @@ export async function exportTree(given: ExportOptions): Promise<ExportReport> {
       }
     }
     const notes = notesOf(job, unlisted);
+    if (format === undefined && items.some(({ detail }) => detail === 'MASKED')) notes.push(SECRETS_NOTE);
     for (const each of omitted) print(`  omitted  ${each.path}  (${each.reason})`);
     for (const note of notes) print(`Note: ${note}`);
     const missing = omitted.length + unlisted;

@@ -4,6 +4,7 @@ import {
   findingMeaning,
   type GuardView,
   IMPORT_NOTES,
+  type ImportBody,
   isFolderFormat,
   type JobView,
   type PlanRow,
@@ -19,7 +20,8 @@ import { warningLines } from '../../writes/plans/plan-text.ts';
 import { type CommandApi, type CommandOptions, openApi, rethrow, withPrintable } from './command-api.ts';
 import { followJob, itemsOf } from './follow-job.ts';
 import { type ReportRow, reportRow, rowLines, whyLeftOut } from './import-report.ts';
-import { type ImportSource, readSource } from './read-source.ts';
+import { type ImportSource, pathInDirectory, readSource } from './read-source.ts';
+import { refusalOf } from './refusal.ts';
 import { checkUnlockReason, whileUnlocked } from './unlock.ts';
 
 const NOTES: readonly string[] = IMPORT_NOTES;
@@ -75,11 +77,14 @@ export async function importTree(given: ImportOptions): Promise<ImportReport> {
   const options = withPrintable(given);
   checkUnlockReason(options.unlockReason);
   const stack = new CloseStack();
+  let guard: GuardView | undefined;
   try {
     const source = readSource(options.source);
-    return await planAndWrite(await openApi(options, stack), source, options);
+    const api = await openApi(options, stack);
+    guard = await api.get('GET /api/guard');
+    return await planAndWrite(api, guard, source, options);
   } catch (error) {
-    return rethrow(error);
+    return rethrow(error, guard?.access?.below);
   } finally {
     await stack.close();
   }
@@ -87,11 +92,11 @@ export async function importTree(given: ImportOptions): Promise<ImportReport> {
 
 async function planAndWrite(
   api: CommandApi,
+  guard: GuardView,
   source: ImportSource,
   options: ImportOptions,
 ): Promise<ImportReport> {
   const { print, notify, mode } = options;
-  const guard = await api.get('GET /api/guard');
   const upload = await uploadSource(api, source, options);
   const target = targetOf(upload, options);
   const notes = (upload.findings ?? []).filter(({ code }) => NOTES.includes(code)).map(findingMeaning);
@@ -113,9 +118,14 @@ async function planAndWrite(
   const isWhole = !rows.some(({ op }) => op === 'fail');
   const hasWrites = preview.rows.some(({ op }) => op !== 'none');
   const obstacles = hasWrites ? obstaclesOf(preview.job, guard, options) : [];
+  if (hasWrites && mode === 'preview') obstacles.push(...(await refusalsOf(api, guard, preview, options)));
   for (const line of obstacles) notify(line);
   if (obstacles.length > 0) return { outcome: 'rejected', ...report };
-  if (mode === 'preview' || !hasWrites) return { outcome: isWhole ? 'done' : 'incomplete', ...report };
+  if (mode === 'preview' || !hasWrites)
+    return {
+      outcome: isWhole && !rows.some((row) => willFail(row, options)) ? 'done' : 'incomplete',
+      ...report,
+    };
   if (!(await options.confirm())) return { outcome: 'rejected', ...report };
   const job = await write(api, preview, options);
   const isDone = isWhole && job.state === 'done' && job.fault === null;
@@ -138,7 +148,12 @@ async function uploadSource(
     throw new StartError(
       `${source} can be read in two ways, which give different znodes. Add --format ${upload.format} or --format ${upload.otherFormat}`,
     );
-  return upload;
+  if (!isDirectory || upload.findings === undefined) return upload;
+  const findings = upload.findings.map((each) => ({
+    ...each,
+    about: each.about && pathInDirectory(source, each.about),
+  }));
+  return { ...upload, findings };
 }
 
 function hasPaths({ format, isRelative }: UploadResult): boolean {
@@ -210,16 +225,39 @@ function obstaclesOf(preview: JobView, guard: GuardView, options: ImportOptions)
     lines.push(
       `${plural(broken, 'valid value')} would be replaced with a syntax error. Fix the source, or add --allow-broken.`,
     );
-  if (options.mode !== 'write') return lines;
   const { uncheckedMembers = [] } = preview;
   if (uncheckedMembers.length > 0 && !options.allowsUnchecked)
     lines.push(`Verify jute.maxbuffer on ${uncheckedMembers.join(', ')}, then add --allow-unchecked.`);
-  if (guard.mode === 'locked' && options.unlockReason === undefined)
+  if (options.mode === 'write' && guard.mode === 'locked' && options.unlockReason === undefined)
     lines.push(`${guard.connection} is locked. This is only a preview. To write, add --unlock "REASON".`);
   return lines;
 }
 
-function write(api: CommandApi, { job: preview, target }: Preview, options: ImportOptions): Promise<JobView> {
+/** Whether the plan expects that the write of a row is denied or skipped. */
+function willFail({ path, warnings }: ReportRow, { guard: { confirm } }: ImportOptions): boolean {
+  const isConfirmed = confirm !== undefined && isWithin(path, confirm);
+  return warnings.some(
+    (each) => each === 'denied' || each === 'overHardQuota' || (each === 'belowProtected' && !isConfirmed),
+  );
+}
+
+/** Asks the server why it would refuse the write. */
+async function refusalsOf(
+  api: CommandApi,
+  guard: GuardView,
+  preview: Preview,
+  options: ImportOptions,
+): Promise<string[]> {
+  try {
+    await api.post('POST /api/transfer/import', { ...requestOf(preview, options), dryRun: true });
+    return [];
+  } catch (error) {
+    if (!(error instanceof FaultError)) throw error;
+    return [refusalOf(error.fault, guard.access?.below).message];
+  }
+}
+
+function requestOf({ job: preview, target }: Preview, options: ImportOptions): ImportBody {
   const { unlockReason } = options;
   const { uncheckedMembers = [] } = preview;
   const guard = {
@@ -228,10 +266,13 @@ function write(api: CommandApi, { job: preview, target }: Preview, options: Impo
     reviewed: true,
     uncheckedMembers,
   };
-  const body = { plan: preview.id, overwrite: true, typedName: nameOf(target) || '/', guard };
-  return whileUnlocked(api, unlockReason, guard.ticket, async (renew) => {
+  return { plan: preview.id, overwrite: true, typedName: nameOf(target) || '/', guard };
+}
+
+function write(api: CommandApi, preview: Preview, options: ImportOptions): Promise<JobView> {
+  return whileUnlocked(api, options.unlockReason, options.guard.ticket, async (renew) => {
     options.signal.throwIfAborted();
-    const { job } = await api.post('POST /api/transfer/import', body);
+    const { job } = await api.post('POST /api/transfer/import', requestOf(preview, options));
     return followJob(api, job, 'Writing', options, renew);
   });
 }

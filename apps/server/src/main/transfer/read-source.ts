@@ -9,6 +9,12 @@ import { isHiddenName } from '../../writes/transfer/folder-layout.ts';
 /** The directory around the files in the archive, as the page sends it. */
 const WRAPPER = 'files';
 
+/** Returns a path in the archive of a directory as the user knows it. */
+export function pathInDirectory(dir: string, packed: string): string {
+  const [top, ...rest] = packed.replace(/^\//, '').split('/');
+  return top === WRAPPER ? join(dir, ...rest) : packed;
+}
+
 export interface ImportSource {
   readonly file: Buffer;
   readonly isDirectory: boolean;

@@ -22,8 +22,16 @@ function nextStepOf({ code, about = '', next }: Fault): string {
   }
 }
 
-/** Returns a fault as the error with which a command ends. */
-export function refusalOf(fault: Fault): StartError {
-  const role = fault.needs === undefined ? '' : ` This requires the ${fault.needs.role} role.`;
-  return new StartError(printable(`${fault.meaning}${role} ${nextStepOf(fault)}`.trimEnd()));
+function causeOf({ code, about, needs }: Fault, below: readonly string[]): string {
+  if (code === 'NO_RIGHT' && about === 'edit' && below.length > 0)
+    return ` You may write only below ${below.join(', ')}, so --target must be there too.`;
+  return needs === undefined ? '' : ` This requires the ${needs.role} role.`;
+}
+
+/**
+ * Returns a fault as the error with which a command ends.
+ * @param below the paths to which the user's writes are limited
+ */
+export function refusalOf(fault: Fault, below: readonly string[] = []): StartError {
+  return new StartError(printable(`${fault.meaning}${causeOf(fault, below)} ${nextStepOf(fault)}`.trimEnd()));
 }

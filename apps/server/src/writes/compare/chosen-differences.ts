@@ -11,7 +11,7 @@ import {
   type JobItem,
   type UploadResult,
 } from '@vivarium/contract';
-import { commonAncestor, joinPath, movedPath, Perms, parentOrNull } from '@vivarium/jute';
+import { commonAncestor, joinPath, matcherBelow, movedPath, Perms, parentOrNull } from '@vivarium/jute';
 import { requireReveal } from '../../auth/access/masks.ts';
 import { recordMaskedUse } from '../../auth/access/record-reveal.ts';
 import type { Author } from '../../base/author.ts';
@@ -38,6 +38,8 @@ interface DifferenceSelection {
   readonly other: EnsembleHandle;
   readonly compared: CompareBody;
   readonly withAcls: boolean;
+  /** Takes a path of the other side. */
+  readonly isExcluded: (path: string) => boolean;
   /** The last zxid of this side and of the other one when the comparison began. */
   readonly zxids: readonly number[];
 }
@@ -50,7 +52,7 @@ interface DifferenceSelection {
  */
 export async function storeChosen(
   { ensembleHandles, jobs, uploads }: ChoiceDeps,
-  { id, paths, withAcls }: ChooseDifferencesBody,
+  { id, paths, withAcls, excluded = [] }: ChooseDifferencesBody,
   author: Author,
 ): Promise<UploadResult> {
   const { state, digest } = jobs.view(id);
@@ -68,7 +70,15 @@ export async function storeChosen(
   await checkStillMissing(other, compared, deleted);
   const root = commonAncestor(paths);
   if (!here.may(author, 'edit', root)) throw apiError('NO_RIGHT', { about: 'edit' });
-  const choice = { here, other, compared, withAcls, zxids: (digest ?? '').split(' ').map(Number) };
+  const isExcluded = matcherBelow(compared.otherPath, excluded);
+  const choice = {
+    here,
+    other,
+    compared,
+    withAcls,
+    isExcluded,
+    zxids: (digest ?? '').split(' ').map(Number),
+  };
   const { isMasked, masksBelow } = other.rules();
   const isMaskedThere = (path: string): boolean =>
     isMasked(movedPath(path, compared.path, compared.otherPath));
@@ -95,7 +105,13 @@ export async function storeChosen(
   );
   const source = movedPath(root, compared.path, compared.otherPath);
   if (masked.size > 0) await recordMaskedUse(other, source, author);
-  if (deleted.length > 0) uploads.deletions.set(saved.upload, { paths: deleted, zxid: choice.zxids[0] ?? 0 });
+  if (deleted.length > 0)
+    uploads.deletions.set(saved.upload, {
+      paths: deleted,
+      zxid: choice.zxids[0] ?? 0,
+      root: compared.path,
+      excluded,
+    });
   if (withAcls) uploads.withAcls.add(saved.upload);
   uploads.origins.set(
     saved.upload,
@@ -150,7 +166,7 @@ async function* readExportLines(
     const children = what === 'onlyOther' ? read.children.map((name) => joinPath(source, name)) : [];
     return {
       found: difference,
-      next: children.filter((child) => child !== systemPathOf(other)),
+      next: children.filter((child) => child !== systemPathOf(other) && !choice.isExcluded(child)),
       bytes: data?.length,
     };
   };

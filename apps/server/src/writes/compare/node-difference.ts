@@ -28,6 +28,7 @@ export function nodeDifference(
   const acl = a.acl === undefined || b.acl === undefined ? null : isSameAcl(a.acl, b.acl);
   const aspects = { data, acl, counter: !hasSequence || isCounterSame(a, b), kind: isKindSame(a, b) };
   const differing = Object.entries(aspects).flatMap(([name, isSame]) => (isSame === false ? name : []));
+  if (data === false && !a.data?.length && !b.data?.length) differing.push('null');
   if (differing.length > 0) return { what: 'differs', detail: differing.join(' ') };
   const fault = a.fault ?? b.fault ?? (data === null ? 'MASKED' : null);
   return { what: fault === null ? 'equal' : 'uncompared', detail: fault };

@@ -99,7 +99,8 @@ export class GuardedWrites {
   /** Like `permit`, but does not check the author's right. */
   permitPath(path: string, author: Author): void {
     if (this.isKeeperSystem(path)) throw apiError('KEEPER_SYSTEM_TREE');
-    this.safeMode.permit(path, author.guard, author);
+    if (author.isRehearsing) this.safeMode.permitProtected(path, author.guard);
+    else this.safeMode.permit(path, author.guard, author);
   }
 
   /**

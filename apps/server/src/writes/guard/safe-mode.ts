@@ -159,7 +159,11 @@ export class SafeModeGuard {
     if (this.#mode !== 'open' && guard.reviewed !== true) throw apiError('REVIEW_NEEDED');
     const isExplained = Boolean(guard.reason?.trim() && guard.ticket?.trim());
     if (this.#options.rules?.().isReasonRequired === true && !isExplained) throw apiError('REASON_NEEDED');
-    if (path === null) return;
+    if (path !== null) this.permitProtected(path, guard);
+  }
+
+  /** @throws PROTECTED */
+  permitProtected(path: string, guard: WriteGuard = {}): void {
     const prefix = this.protecting(path);
     if (prefix !== null && guard.confirm !== prefix) throw apiError('PROTECTED', { about: prefix });
   }

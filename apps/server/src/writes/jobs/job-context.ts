@@ -39,6 +39,8 @@ export interface JobContext extends Required<Sources> {
   readonly isMasked: (author: Author, path: string) => boolean;
   /** The same for a value of an earlier moment. */
   readonly masksPast: (author: Author, path: string) => boolean;
+  /** Whether a value is masked or a known secret, whoever asks. Such a value never goes into a directory. */
+  readonly isSecret: (path: string) => boolean;
   /** Whether the author of a job may see the password hashes in the ACL at a path. */
   readonly showsHashes: (author: Author, path: string) => boolean;
   /** Whether any value may be hidden from the author of a job. */
@@ -52,7 +54,9 @@ export interface JobContext extends Required<Sources> {
 }
 
 /** Dependencies of the jobs that only read. A tree that never changes has no `client`, and opened files no `writes`. */
-export type ReadJobContext = Partial<Pick<JobContext, 'client' | 'writes' | 'masksPast' | 'hasMasksFor'>> &
+export type ReadJobContext = Partial<
+  Pick<JobContext, 'client' | 'writes' | 'masksPast' | 'hasMasksFor' | 'isSecret'>
+> &
   Pick<
     JobContext,
     | 'tree'

@@ -156,6 +156,16 @@ export class JobRunner {
     session?: WriteSession,
   ): Promise<JobView> {
     const spec = given as JobSpec;
+    await this.#permit(spec, verify);
+    return this.#begin(newId(this.#options.wallMs()), spec, session);
+  }
+
+  /** Throws what `start` would, except for a missing unlock or reason. It starts nothing. */
+  rehearse(spec: JobSpec, verify: () => Promise<void>): Promise<void> {
+    return this.#permit({ ...spec, author: { ...spec.author, isRehearsing: true } }, verify);
+  }
+
+  async #permit(spec: JobSpec, verify?: () => Promise<void> | void): Promise<void> {
     this.#options.checks?.permit(spec);
     // A preview that was made with a shell's logins is valid only with them.
     const owner = this.spec(previewOf(spec) ?? '')?.loginOwner;
@@ -164,7 +174,6 @@ export class JobRunner {
     await this.#options.checks?.permitRestored(spec);
     await verify?.();
     await this.#options.checks?.permitWrites(spec);
-    return this.#begin(newId(this.#options.wallMs()), spec, session);
   }
 
   /** @throws NOT_FOUND, JOB_ENDED */

@@ -43,6 +43,9 @@ export interface ScriptedDelete {
 export interface ChosenDeletes {
   readonly paths: readonly string[];
   readonly zxid: number;
+  /** The compared path, and the words that exclude znodes below it. */
+  readonly root: string;
+  readonly excluded: readonly string[];
 }
 
 /** The fields that the shell's `setAcl -R` adds to the body. */

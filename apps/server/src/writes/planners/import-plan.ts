@@ -1,15 +1,16 @@
 import { type ImportFinding, importPlanBody, isFolderFormat } from '@vivarium/contract';
-import { isWithin, movedPath } from '@vivarium/jute';
+import { isWithin, matcherBelow, movedPath, nameOf } from '@vivarium/jute';
 import { recordMaskedUse } from '../../auth/access/record-reveal.ts';
 import { apiError } from '../../base/faults.ts';
 import { matchesSchema } from '../../base/matches-schema.ts';
+import type { ChosenDeletes } from '../jobs/job-spec.ts';
 import { syncWithLeader } from '../jobs/read-subtree.ts';
 import { currentReaderOf } from '../plans/current-node.ts';
 import type { PlanDraft, PlannerContext } from '../plans/plan-draft.ts';
 import { StepChecks } from '../plans/step-checks.ts';
 import type { WantedNode } from '../plans/wanted-node.ts';
 import { canHoldName } from './prunable-upload.ts';
-import { ExtraSubtrees, planPrune } from './prune-steps.ts';
+import { ExtraSubtrees, type PruneOptions, planPrune } from './prune-steps.ts';
 import { TargetPlanner } from './target-planner.ts';
 
 const CHUNK = 128;
@@ -60,9 +61,14 @@ export async function planImport(planning: PlannerContext<'importPlan' | 'import
       ? { ...failure, about: movedPath(failure.about, root, target) }
       : failure;
   const mayReveal = context.ensembleHandles.current.may(job.author, 'reveal');
+  const isWithheld = (path: string): boolean => source === 'folder' && context.isSecret(path);
   // A directory without a data file has no data. A text file may have no way to give data to its root.
   const isKnownEmpty = (path: string): boolean =>
-    extras !== null && source !== 'vivarium' && (isFromFolder || path !== target) && !isMasked(path);
+    extras !== null &&
+    source !== 'vivarium' &&
+    (isFromFolder || path !== target) &&
+    !isMasked(path) &&
+    !isWithheld(path);
   let isAudited = false;
   let hasContent = false;
   for await (const lines of context.uploads.nodes(body.upload, CHUNK)) {
@@ -85,13 +91,18 @@ export async function planImport(planning: PlannerContext<'importPlan' | 'import
     job.advance(lines.length);
   }
   await planner.finish();
-  if (deletes !== undefined)
-    await planPrune(planning, checks, deletes.paths, { seenUntilZxid: deletes.zxid });
+  if (deletes !== undefined) await planPrune(planning, checks, deletes.paths, optionsOf(deletes));
   if (extras === null) return;
   if (!hasContent) throw apiError('PRUNE_EMPTY');
   await planPrune(planning, checks, await extras.roots(planning), {
-    canHold: (name) => canHoldName(source, name),
+    whyUnknown: (path) =>
+      !canHoldName(source, nameOf(path)) ? 'pruneName' : isWithheld(path) ? 'pruneMasked' : null,
   });
+}
+
+function optionsOf({ zxid, root, excluded }: ChosenDeletes): PruneOptions {
+  const isExcluded = matcherBelow(root, excluded);
+  return { seenUntilZxid: zxid, whyUnknown: (path) => (isExcluded(path) ? 'pruneExcluded' : null) };
 }
 
 function leaveOutLine(draft: PlanDraft, { code, line, about }: ImportFinding): void {

@@ -1,6 +1,6 @@
 import { inParallel } from '@vivarium/base';
 import { isMaskedAcl } from '@vivarium/contract';
-import { isWithin, joinPath, nameOf, parentOf, sortByName } from '@vivarium/jute';
+import { isWithin, joinPath, parentOf, sortByName } from '@vivarium/jute';
 import { bulkReader, namesOf } from '../../tree/tree-reader.ts';
 import { readSubtree, type SubtreeNode } from '../jobs/read-subtree.ts';
 import type { CurrentNodeResult } from '../plans/current-node.ts';
@@ -49,8 +49,8 @@ export class ExtraSubtrees {
 }
 
 export interface PruneOptions {
-  /** Whether the source could have a znode with this name. Default: any. */
-  readonly canHold?: (name: string) => boolean;
+  /** Says why the source tells nothing about a subtree, which is then kept unread; null if it does. */
+  readonly whyUnknown?: (path: string) => string | null;
   /** Keeps the znodes that were written after this transaction. */
   readonly seenUntilZxid?: number;
 }
@@ -60,15 +60,15 @@ export async function planPrune(
   planning: PlannerContext,
   checks: StepChecks,
   roots: readonly string[],
-  { canHold = () => true, seenUntilZxid = Infinity }: PruneOptions = {},
+  { whyUnknown = () => null, seenUntilZxid = Infinity }: PruneOptions = {},
 ): Promise<void> {
   const { job, context, draft } = planning;
   const { isMasked } = context.ensembleHandles.current.rules();
   const kept = new Map<string, string>();
   const isHeld = (path: string): boolean => {
-    if (canHold(nameOf(path))) return true;
-    kept.set(path, 'pruneName');
-    return false;
+    const why = whyUnknown(path);
+    if (why !== null) kept.set(path, why);
+    return why === null;
   };
   const whyKept = ({ path, stat, made, acl, fault }: SubtreeNode): string | null => {
     if (made.kind === 'ephemeral') return 'pruneEphemeral';

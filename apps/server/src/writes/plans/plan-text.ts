@@ -33,6 +33,7 @@ const REASONS: Readonly<Record<string, string>> = {
   pruneMasked: 'masked',
   pruneUnreadable: 'its value or ACL cannot be read',
   pruneName: 'the source cannot contain this name',
+  pruneExcluded: 'excluded by the filter',
   pruneParent: 'a descendant is kept',
 };
 

@@ -73,7 +73,8 @@ export class ZipLayout {
 
   /** Returns the bytes to store; null if they are masked or cannot be read. */
   #dataOf({ path, data, acl, made, fault }: SubtreeNode): Uint8Array | null {
-    const isMasked = this.#context.isMasked(this.#job.author, path);
+    const isWithheld = this.#job.spec.body.withoutSecrets === true && this.#context.isSecret?.(path) === true;
+    const isMasked = isWithheld || this.#context.isMasked(this.#job.author, path);
     if (isMasked || data === undefined) {
       this.lacksValues = true;
       this.#miss(path, isMasked ? 'MASKED' : (fault ?? 'NOAUTH'));

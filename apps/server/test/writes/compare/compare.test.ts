@@ -158,3 +158,10 @@ describe('applying differences', () => {
     ]);
   });
 });
+
+it('says if a value is null on one side and empty on the other', async () => {
+  await zk.create('/null', null);
+  await zk.create('/empty', '');
+  const job = await compare(as('ada'), { path: '/null', otherPath: '/empty' });
+  expect(await listed(as('ada'), job)).toEqual(['/null differs data null']);
+});

@@ -327,6 +327,27 @@ describe('pruning', () => {
     await apply(await planned(chosen, chosen.root, { prune: false }));
     expect(Object.keys(await valuesAt('/here'))).toEqual(['', '/busy', '/busy/late', '/unchosen']);
   });
+
+  it("neither deletes nor copies the descendants that a comparison's filter excludes", async () => {
+    const below = (top: string): Values =>
+      Object.fromEntries(['', '/a', '/b', '/b/keys', '/b/keys/k', '/x.pem'].map((path) => [top + path, '']));
+    await plant('/live', { '': '', ...below('/old') });
+    await plant('/next', { '': '', ...below('/new') });
+    const { id } = await eve.run('/api/transfer/compare', { path: '/live', otherPath: '/next' });
+    const choice = {
+      id,
+      paths: ['/live/old', '/live/new'],
+      withAcls: false,
+      excluded: ['keys', '*.pem', 'live'],
+    };
+    const chosen = (await eve.post('/api/transfer/choose-differences', choice)).json<UploadResult>();
+    await apply(await planned(chosen, '/live', { prune: false }));
+    expect(
+      Object.keys(await valuesAt('/live'))
+        .sort()
+        .join(' '),
+    ).toBe(' /new /new/a /new/b /old /old/b /old/b/keys /old/b/keys/k /old/x.pem');
+  });
 });
 
 it('warns of each value that an import would break, as the editor does', async () => {

@@ -389,6 +389,7 @@ export const en = {
   'why.pruneMasked': 'not deleted because it is masked',
   'why.pruneUnreadable': 'not deleted because its value or ACL cannot be read',
   'why.pruneName': 'not deleted because the source cannot contain this name',
+  'why.pruneExcluded': 'not deleted because the filter excludes it',
   'why.pruneParent': 'not deleted because a descendant is kept',
   'why.changedSince': 'changed since it was selected',
   'why.gone': 'deleted since it was selected',

@@ -353,6 +353,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'why.pruneMasked': '值已隐藏，不删除',
   'why.pruneUnreadable': '无法读取其值或 ACL，不删除',
   'why.pruneName': '来源无法包含此名称，不删除',
+  'why.pruneExcluded': '已被筛选条件排除，不删除',
   'why.pruneParent': '有后代节点被保留，不删除',
   'why.changedSince': '选中之后已被修改',
   'why.gone': '选中之后已被删除',

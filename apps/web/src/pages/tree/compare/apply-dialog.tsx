@@ -18,14 +18,15 @@ interface ApplyDialogProps {
   readonly job: string;
   readonly compared: ComparisonSides;
   readonly paths: string[];
+  readonly excluded: string[];
   readonly onClose: (shouldCompareAgain: boolean) => void;
 }
 
 /** Applies chosen differences as an import. Nothing is written before the user has seen its plan. */
-export function ApplyDialog({ job: id, compared, paths, onClose }: ApplyDialogProps) {
+export function ApplyDialog({ job: id, compared, paths, excluded, onClose }: ApplyDialogProps) {
   const t = useCompareTexts();
   const [withAcls, setWithAcls] = useState(false);
-  const preview = usePreview(planDifferences, { id, paths, withAcls });
+  const preview = usePreview(planDifferences, { id, paths, withAcls, excluded });
   const applying = usePlanJob(preview, importMutation, {
     paths: [preview.plan?.target ?? compared.path],
     doneText: (job) => t('apply.done', { n: writesOf(job) }),

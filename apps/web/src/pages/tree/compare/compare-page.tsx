@@ -23,7 +23,7 @@ import { CompareForm, type ComparisonSides } from './compare-form.tsx';
 import { DifferenceDetail } from './difference-detail.tsx';
 import { DifferenceList } from './difference-list.tsx';
 import { useCompareTexts } from './en.ts';
-import { filterDifferences } from './filter-differences.ts';
+import { exclusionsOf, filterDifferences } from './filter-differences.ts';
 import { useEnsembleNames } from './use-sides.ts';
 
 const NO_PATHS: ReadonlySet<string> = new Set();
@@ -178,6 +178,7 @@ function Result({
                 job={job.id}
                 compared={compared}
                 item={shown}
+                excluded={exclusionsOf(filter)}
                 onDeleted={onWritten}
               />
             </div>
@@ -189,6 +190,7 @@ function Result({
           job={job.id}
           compared={compared}
           paths={[...chosen]}
+          excluded={exclusionsOf(filter)}
           onClose={(hasWritten) => (hasWritten ? onWritten() : setApplying(false))}
         />
       ) : null}

@@ -11,6 +11,7 @@ import { ZnodeLink } from '../../../shared/ui/znode-link.tsx';
 import { DataDiff } from '../../../shared/values/data-diff.tsx';
 import { DeleteDialog } from '../node/delete-dialog.tsx';
 import { nullChange } from '../past/current-state-section.tsx';
+import { ApplyDialog } from './apply-dialog.tsx';
 import type { ComparisonSides } from './compare-form.tsx';
 import { useCompareTexts } from './en.ts';
 import { TakeLines } from './line-differences.tsx';
@@ -20,6 +21,7 @@ interface DifferenceDetailProps {
   readonly job: string;
   readonly compared: ComparisonSides;
   readonly item: JobItem;
+  readonly excluded: string[];
   readonly onDeleted: () => void;
 }
 
@@ -42,6 +44,7 @@ export function DifferenceDetail({
   job,
   compared,
   item: { path, detail },
+  excluded,
   onDeleted,
 }: DifferenceDetailProps) {
   const t = useCompareTexts();
@@ -103,9 +106,17 @@ export function DifferenceDetail({
           <WriteButton icon={Trash2} path={path} onWrite={() => setDeleting(true)}>
             {t('delete')}
           </WriteButton>
-          {isDeleting ? (
+          {!isDeleting ? null : excluded.length === 0 ? (
             <DeleteDialog path={a.path} onClose={() => setDeleting(false)} onGone={onDeleted} />
-          ) : null}
+          ) : (
+            <ApplyDialog
+              job={job}
+              compared={compared}
+              paths={[path]}
+              excluded={excluded}
+              onClose={(hasWritten) => (hasWritten ? onDeleted() : setDeleting(false))}
+            />
+          )}
         </div>
       )}
     </>

@@ -14,7 +14,7 @@ import { RowDiff } from './line-differences.tsx';
 import { useEnsembleNames } from './use-sides.ts';
 
 const SIGNS: Readonly<Record<string, string>> = { onlyHere: '−', onlyOther: '+', differs: '≠' };
-const ASPECTS = ['data', 'acl', 'counter', 'kind', 'MASKED', 'NOAUTH'] as const;
+const ASPECTS = ['data', 'null', 'acl', 'counter', 'kind', 'MASKED', 'NOAUTH'] as const;
 
 /** A row reads both values to show their diff, unless one is larger than this. */
 const DIFFED_BYTES_MAX = 65_536;
@@ -62,13 +62,18 @@ export function DifferenceList({
       : t('onlyIn', { name: what === 'onlyHere' ? names.here : names.there });
   const aspectsOf = ({ detail, nodes }: JobItem): string =>
     nodes === null
-      ? ASPECTS.filter((each) => detail?.includes(each))
+      ? ASPECTS.filter((each) => detail?.includes(each) && !(each === 'data' && detail.includes('null')))
           .map((each) => t(`aspect.${each}`))
           .join(' · ')
       : t('nodes', { n: nodes });
   const detailsOf = (item: JobItem): ReactNode => {
     const { what, path, detail, bytes } = item;
-    if (what !== 'differs' || !detail?.includes('data') || (bytes ?? 0) > DIFFED_BYTES_MAX)
+    if (
+      what !== 'differs' ||
+      !detail?.includes('data') ||
+      detail.includes('null') ||
+      (bytes ?? 0) > DIFFED_BYTES_MAX
+    )
       return aspectsOf(item);
     return (
       <>

@@ -29,6 +29,7 @@ export const en = {
   choose: ({ path }) => `Select ${path}`,
   nodes: ({ n }) => plural(n, 'znode', 'znodes'),
   'aspect.data': 'data',
+  'aspect.null': 'null versus empty data',
   'aspect.acl': 'ACL',
   'aspect.counter': 'counter',
   'aspect.kind': 'type',

@@ -1,5 +1,5 @@
 import type { NodeView } from '@vivarium/contract';
-import { editsAlike, type LineDifference, lineDifferences, takeLine } from '@vivarium/values';
+import { editsAlike, type LineDifference, lineDifferences, lineOffers, takeLine } from '@vivarium/values';
 import { type ReactNode, useMemo } from 'react';
 import { escapeInvisible } from '../../../shared/path.ts';
 import { useWriteDisabledReason } from '../../../shared/stores/disabled-reason.ts';
@@ -67,10 +67,14 @@ export function TakeLines({ ours, theirs, source }: TakeLinesProps) {
     const [own, other] = [textOf(ours), textOf(theirs)];
     if (own === null || other === null || (draft && !editsAlike(draft.view, own.view))) return null;
     const base = draft ?? draftOf(ours, own.text, own.view);
-    const lines = lineDifferences(base.text, other.text);
+    const lines = lineOffers(base.baseText, base.text, other.text);
     const takers = lines
       .slice(0, LINES_OFFERED)
-      .map((line) => ({ line, text: takeLine(base.text, other.text, line) }));
+      .map(({ line, pending }) => ({
+        line,
+        isTaken: pending === null,
+        text: pending && takeLine(base.text, other.text, pending),
+      }));
     return { base, takers, more: lines.length - takers.length };
   }, [ours, theirs, draft]);
   if (offer === null || (offer.takers.length === 0 && draft === undefined)) return null;
@@ -79,31 +83,26 @@ export function TakeLines({ ours, theirs, source }: TakeLinesProps) {
     if (isEdited(next)) drafts.set(path, next);
     else drafts.delete(path);
   };
-  const taken =
-    draft === undefined ? [] : lineDifferences(draft.baseText, draft.text).slice(0, LINES_OFFERED);
   return (
     <>
       <h3>{t('take.title', { source })}</h3>
       <ul className={css.lines} data-testid="take-lines">
-        {offer.takers.map(({ line, text }, index) => (
+        {offer.takers.map(({ line, isTaken, text }, index) => (
           <li key={keyOf(line, index)}>
             <Line {...line} />
-            <Button
-              disabledReason={disabledReason ?? (text === null ? t('take.invalid') : null)}
-              aria-label={t('take.label', {
-                line: escapeInvisible((line.theirs ?? line.ours ?? '').trim().slice(0, LINE_CHARS_MAX)),
-              })}
-              // The next line moves under the pointer, so the second half of a double click must not take it.
-              onClick={({ detail }) => text !== null && detail < 2 && take(text)}
-            >
-              {t('take')}
-            </Button>
-          </li>
-        ))}
-        {taken.map((line, index) => (
-          <li key={`taken ${keyOf(line, index)}`}>
-            <Line {...line} />
-            <span className="label">{t('take.unsaved')}</span>
+            {isTaken ? (
+              <Button disabled>{t('take.unsaved')}</Button>
+            ) : (
+              <Button
+                disabledReason={disabledReason ?? (text === null ? t('take.invalid') : null)}
+                aria-label={t('take.label', {
+                  line: escapeInvisible((line.theirs ?? line.ours ?? '').trim().slice(0, LINE_CHARS_MAX)),
+                })}
+                onClick={() => text !== null && take(text)}
+              >
+                {t('take')}
+              </Button>
+            )}
           </li>
         ))}
       </ul>

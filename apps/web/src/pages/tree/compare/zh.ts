@@ -28,6 +28,7 @@ export const zh: Record<keyof typeof en, Message> = {
   choose: ({ path }) => `选择 ${path}`,
   nodes: ({ n }) => `${formatInteger(n)} 个 znode`,
   'aspect.data': '数据',
+  'aspect.null': '无数据（null）与空数据',
   'aspect.acl': 'ACL',
   'aspect.counter': '计数器',
   'aspect.kind': '类型',
