@@ -91,5 +91,5 @@ test('History restores a value from a backup, and a schedule lists what it will 
     .getByRole('button', { name: 'Restore this version…' })
     .click();
   await page.getByRole('dialog').getByRole('button', { name: /^Save/ }).click();
-  await expect.poll(async () => String((await other.getData('/rps')).data)).toBe('500');
+  await expect.poll(async () => Buffer.from((await other.getData('/rps')).data ?? []).toString()).toBe('500');
 });

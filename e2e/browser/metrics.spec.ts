@@ -20,7 +20,7 @@ test('records figures from the start, and says since when @ci', async ({ page, v
   await expect(chart(page, 'outstanding').locator('dt')).toHaveText(
     ['zk-1', 'zk-2', 'zk-3', 'zk-4'].map((name) => new RegExp(name)),
   );
-  await expect(page.getByRole('group', { name: 'Time range' }).getByRole('button')).toHaveCount(5);
+  await expect(page.getByRole('group', { name: 'Time range' }).getByRole('button')).toHaveCount(6);
   await expect(figure(page, 'packetsReceivedPerSecond', 'zk-1')).toHaveText(/\d\/s/, { timeout: 40_000 });
   await expect(chart(page, 'znodes')).not.toContainText('not responding');
 });

@@ -13,7 +13,7 @@ test('the focus follows each navigation, but stays in a field that was clicked m
   page,
   vivarium,
 }) => {
-  const table = page.getByRole('grid');
+  const table = page.getByRole('grid', { name: 'Child znodes' });
   await vivarium.open(page, treeUrl('/'));
   await pressOn(searchField(page));
   await jumpTo(page, '/n');
@@ -80,7 +80,7 @@ test('a saved search result keeps its row, and the others their labels, until th
 
 test('a click cancels a dialog that is still loading, and gets the keys @ci', async ({ page, vivarium }) => {
   await vivarium.open(page, treeUrl('/n'));
-  await expect(page.getByRole('grid')).toBeVisible();
+  await expect(page.getByRole('grid', { name: 'Child znodes' })).toBeVisible();
   const requested = new Promise<Route>((resolve) => void page.route(/create-dialog.*\.js/, resolve));
   await pressOn(page.getByRole('button', { name: 'Create child' }));
   const script = await requested;

@@ -68,7 +68,7 @@ async function useTable(page: Page, address: string, client: ZooKeeper): Promise
   await page.goto(address);
   if (PARENTS > LISTING_UNASKED_MAX)
     await page.getByRole('button', { name: /^Read [\d,]+ children$/ }).click();
-  const grid = page.getByRole('grid');
+  const grid = page.getByRole('grid', { name: 'Child znodes' });
   const rows = grid.locator('[data-child]');
   await grid.press('End');
   await expect(rows.last()).toContainText(nameAt(PARENTS - 1));

@@ -35,7 +35,9 @@ export const READING: Tasks = {
       await expect(name).toHaveAttribute('data-label', new RegExp(`${service.split('.').at(-1)}$`));
       expect(await name.evaluate((box) => box.scrollWidth <= box.clientWidth)).toBe(true);
     }
-    await expect(user.page.getByRole('rowheader')).toHaveCount(SERVICES.length);
+    await expect(user.page.getByRole('grid', { name: 'Child znodes' }).getByRole('rowheader')).toHaveCount(
+      SERVICES.length,
+    );
   },
   async 'paste a path'(user) {
     await user.open('/config/db.url ');
@@ -102,7 +104,7 @@ export const READING: Tasks = {
   },
   async 'see a folder’s keys and values'(user) {
     await user.open('/config', 'Children');
-    const value = user.page.getByRole('grid').getByText(DB_URL);
+    const value = user.page.getByRole('grid', { name: 'Child znodes' }).getByText(DB_URL);
     expect(
       await value.evaluate(
         (box) => box.scrollWidth <= box.clientWidth && box.scrollHeight <= box.clientHeight,
@@ -126,7 +128,9 @@ export const READING: Tasks = {
     await user.open('/queue', 'Children');
     await user.page.getByLabel('Find children').fill('task-199');
     await expect(user.page.getByTestId('children-count')).toHaveText('11 of 2,000 match');
-    await user.press('Name', user.page.getByRole('grid'));
-    await expect(user.page.getByRole('rowheader').first()).toHaveText('task-1999');
+    await user.press('Name', user.page.getByRole('grid', { name: 'Child znodes' }));
+    await expect(
+      user.page.getByRole('grid', { name: 'Child znodes' }).getByRole('rowheader').first(),
+    ).toHaveText('task-1999');
   },
 };
