@@ -17,7 +17,7 @@ test('children are sorted as people count, across pages and with live inserts @c
   await expect(row(page, '/counted/9')).toHaveAttribute('aria-posinset', '6');
 
   await vivarium.open(page, treeUrl('/counted', '&tab=children'));
-  const grid = page.getByRole('grid');
+  const grid = page.getByRole('grid', { name: 'Child znodes' });
   await expect(grid.getByRole('rowheader').nth(6)).toHaveText('10');
   await grid.press('End');
   await expect(grid.locator('[data-child="2398"]')).toBeInViewport({ ratio: 0.9 });
@@ -36,7 +36,7 @@ test('children are found by wildcard and decoded name, and deleted from their me
   for (const name of ['order-19', 'order-190', 'order-2', 'order-2/item', encodeURIComponent(PROVIDER)])
     await other.create(`/found/${name}`, 'x');
   await vivarium.open(page, treeUrl('/found', '&tab=children'));
-  const names = page.getByRole('grid').getByRole('rowheader');
+  const names = page.getByRole('grid', { name: 'Child znodes' }).getByRole('rowheader');
   const filter = page.getByRole('searchbox', { name: 'Find children' });
   await filter.fill('7:20880/org');
   await expect(names).toHaveText([PROVIDER]);
@@ -44,7 +44,7 @@ test('children are found by wildcard and decoded name, and deleted from their me
   await filter.fill('order-19*');
   await expect(names).toHaveText(['order-19', 'order-190']);
 
-  await page.getByRole('grid').press('Shift+F10');
+  await page.getByRole('grid', { name: 'Child znodes' }).press('Shift+F10');
   await page.getByRole('menuitem', { name: 'Delete…' }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Delete' }).click();
   await expect.poll(() => other.exists('/found/order-19')).toBeNull();

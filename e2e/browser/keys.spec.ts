@@ -154,7 +154,7 @@ async function checkTree(page: Page, check: Check): Promise<void> {
 
 async function checkTable(page: Page, check: Check): Promise<void> {
   await page.getByRole('tab', { name: 'Children' }).click();
-  await page.getByRole('grid').focus();
+  await page.getByRole('grid', { name: 'Child znodes' }).focus();
   await page.keyboard.press('ArrowRight');
   await check('ArrowRight', () => expect(page.getByLabel('Value of host')).toBeFocused());
   await page.keyboard.type('db2');

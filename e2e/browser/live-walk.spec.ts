@@ -66,7 +66,7 @@ test('sorted by the last change, a table stays with its rows when one of them ch
   await other.create('/recent');
   await create('n', 600);
   await vivarium.open(page, treeUrl('/recent', '&tab=children&by=changed&desc=1'));
-  const grid = page.getByRole('grid');
+  const grid = page.getByRole('grid', { name: 'Child znodes' });
   await grid.getByRole('rowheader').first().hover();
   await page.mouse.wheel(0, 300 * 28);
   await page.mouse.move(0, 0);
@@ -85,7 +85,7 @@ test('under the pointer, a table keeps its order but shows every change @ci', as
 }) => {
   for (const path of ['/held', '/held/b', '/held/c']) await other.create(path, 'INFO');
   await vivarium.open(page, treeUrl('/held', '&tab=children'));
-  const names = page.getByRole('grid').getByRole('rowheader');
+  const names = page.getByRole('grid', { name: 'Child znodes' }).getByRole('rowheader');
   await names.last().hover();
   await Promise.all([other.create('/held/a'), other.delete('/held/b'), other.setData('/held/c', 'TRACE')]);
   await expect(page.locator('[data-child=c]')).toContainText('TRACE');

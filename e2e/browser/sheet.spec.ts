@@ -57,9 +57,9 @@ test('cells are edited by keyboard, survive a reload, and are saved and undone t
   await page.reload();
   await expect(cells).toHaveText(['a → b', '1 → 12', 'app']);
   await press(page, 'Save all');
-  await expect(page.getByText('Saved 2 values')).toBeVisible();
+  await expect(page.getByTestId('toast').getByText('Saved 2 values')).toBeVisible();
   await expect(cells).toHaveText(['b', '12', 'app']);
-  await expect(page.getByRole('grid')).toBeFocused();
+  await expect(page.getByRole('grid', { name: 'Child znodes' })).toBeFocused();
   await page.keyboard.press('Control+z');
   await press(page, 'Undo');
   await expect(page.getByText('Undid the change to 2 znodes in /app')).toBeVisible();
@@ -74,7 +74,7 @@ test('a row shows another client’s change before Save, and pasted lines contin
   await plant(other, { level: 'INFO', pool: '' });
   await vivarium.open(page, treeUrl('/app'));
   await expect(cellOf(page, 'level')).toHaveAttribute('data-editable', 'true');
-  await page.getByRole('grid').focus();
+  await page.getByRole('grid', { name: 'Child znodes' }).focus();
   await page.keyboard.press('ArrowRight');
   await page.keyboard.type('DEBUG\n');
   await page.keyboard.press('ArrowRight');
