@@ -28,12 +28,13 @@ export async function measureVisitSize(
   outcomes: Outcomes,
 ): Promise<void> {
   const ours = await download(browser, undefined);
-  const theirs = against === undefined ? '' : ` against ${describe(await download(browser, against))}`;
+  const theirs = against === undefined ? undefined : await download(browser, against);
+  const kBMax = theirs === undefined ? KB_MAX : Math.min(KB_MAX, toKB(withoutEditor(theirs)));
   outcomes.add({
     name: 'bytes of a first visit to Tree',
-    reach: `<= ${KB_MAX} kB`,
-    figure: describe(ours) + theirs,
-    isReached: toKB(withoutEditor(ours)) <= KB_MAX,
+    reach: `<= ${Math.round(kBMax)} kB`,
+    figure: describe(ours) + (theirs === undefined ? '' : ` against ${describe(theirs)}`),
+    isReached: toKB(withoutEditor(ours)) <= kBMax,
   });
 }
 
