@@ -8,7 +8,7 @@ const SPOOLED_FROM_BYTES = 4_096;
 
 /**
  * A tree that is only loaded and then written as a snapshot. Beyond `heldBytesMax`, its large values wait in a file,
- * encrypted with a key that exists only in memory. They count as null until they are written.
+ * encrypted with a key that exists only in memory. Except in quotas, they count as null until they are written.
  */
 export class SpooledTree extends DataTree {
   readonly #path: string;
@@ -17,6 +17,7 @@ export class SpooledTree extends DataTree {
   #roomBytes: number;
   #file: number | null = null;
   #fileBytes = 0;
+  #isCounting = false;
 
   constructor(path: string, heldBytesMax = HELD_BYTES_MAX) {
     super(randomInt(2 ** 31));
@@ -36,6 +37,16 @@ export class SpooledTree extends DataTree {
     this.#spooled.set(node, { at: this.#fileBytes, length: data.length });
     this.#fileBytes += data.length;
     return node;
+  }
+
+  override finishLoad(): void {
+    this.#isCounting = true;
+    super.finishLoad();
+    this.#isCounting = false;
+  }
+
+  override dataLength(node: Parameters<DataTree['dataLength']>[0]): number {
+    return (this.#isCounting ? this.#spooled.get(node)?.length : undefined) ?? super.dataLength(node);
   }
 
   override writeSnapshotNode(...[node, ...rest]: Parameters<DataTree['writeSnapshotNode']>): void {

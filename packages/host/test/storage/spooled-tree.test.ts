@@ -28,10 +28,14 @@ it('writes the snapshot of an ordinary tree, without holding its large values or
   ];
   const spooled = new SpooledTree(file, 10_000);
   const [ours, ordinary] = [new TreeBuilder(spooled), new TreeBuilder()].map((builder) => {
-    for (const path of ['/', '/zookeeper']) builder.add(path, null, OPEN, STAT);
+    for (const path of ['/', '/zookeeper', '/zookeeper/quota', '/zookeeper/quota/n6'])
+      builder.add(path, null, OPEN, STAT);
+    for (const name of ['limits', 'stats'])
+      builder.add(`/zookeeper/quota/n6/zookeeper_${name}`, Buffer.from('count=1,bytes=1'), OPEN, STAT);
     for (const [at, value] of values.entries()) builder.add(`/n${at}`, value, OPEN, STAT);
     return Buffer.concat([...snapshotChunks(builder.finish(ZERO_ZXID))]);
   });
+  expect(ours?.toString('latin1').match(/count=1,bytes=\d+/g)).toContain('count=1,bytes=1000001');
   expect(ours?.equals(ordinary!)).toBe(true);
   expect(spooled.dataLength(spooled.find('/n6'))).toBe(0);
   const stored = readFileSync(file);
