@@ -44,9 +44,11 @@ export class ExportWriter {
   }
 
   async flush(): Promise<void> {
-    await this.#file.appendFile(this.#bytes.subarray(0, this.#length));
-    this.written += this.#length;
+    const bytes = this.#bytes.subarray(0, this.#length);
+    // A failed write may have stored a part, which the next one must not repeat.
     this.#length = 0;
+    await this.#file.appendFile(bytes);
+    this.written += bytes.length;
   }
 
   /** Adds a value in UTF-8 as the field `text`. Returns false, and adds nothing, if it has a control character. */

@@ -1,4 +1,4 @@
-import { mkdtemp, open, readFile, rm } from 'node:fs/promises';
+import { type FileHandle, mkdtemp, open, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
@@ -36,4 +36,18 @@ it('writes each znode exactly as JSON.stringify does', async () => {
     .join('');
   expect((await readFile(join(dir, 'export'))).equals(Buffer.from(expected))).toBe(true);
   expect(writer.written).toBe(Buffer.byteLength(expected));
+});
+
+it('repeats nothing after a write that failed halfway', async () => {
+  let stored = '';
+  const appendFile = async (bytes: Buffer): Promise<void> => {
+    const isFirst = stored === '';
+    stored += isFirst ? bytes.subarray(0, 4) : bytes;
+    if (isFirst) throw new Error('ENOSPC');
+  };
+  const writer = new ExportWriter({ appendFile } as unknown as FileHandle);
+  writer.line({ path: '/a' });
+  await expect(writer.flush()).rejects.toThrow('ENOSPC');
+  await writer.flush();
+  expect(stored).toBe('{"pa');
 });
