@@ -9,6 +9,7 @@ const PLACEHOLDER = /\{\{-?\s*[$.\p{L}_][^{}]*\}\}|<%=[^%]{1,200}%>/u;
 const IN_SENTENCE =
   /(?:\p{L}[,.!]? |\p{Script=Han}，?)\{\{[^{}]*\}\}|\{\{[^{}]*\}\}(?:[,.!]? \p{L}|，?\p{Script=Han})/u;
 const TEMPLATE_NAME = /\.(?:j2|jinja2?|erb|tpl|tmpl|gotmpl|ctmpl|template|mustache|hbs)(?:\.gz)?$/i;
+const SHELL_NAME = /\.(?:sh|bash|zsh|env)(?:\.gz)?$/i;
 /** Formats that people write, and the choice that reads each as written. An export holds real values. */
 const WRITTEN_FORMATS: Readonly<Record<string, UploadChoice['format']>> = {
   properties: 'properties',
@@ -32,13 +33,27 @@ export function checkPlaceholders(text: string, into: Findings, name: string, is
   const isNamed = TEMPLATE_NAME.test(name);
   // In other files, `${name}` is for the application, as in Spring.
   const first = lines.findIndex((line) => PLACEHOLDER.test(line) || (isNamed && line.includes('${')));
-  if (first < 0) return;
+  if (first < 0) {
+    const expanded = lines.findIndex((line) => isExpandedByShell(line, SHELL_NAME.test(name)));
+    if (expanded >= 0) into.found('PLACEHOLDER', expanded + 1);
+    return;
+  }
   const unfilled = isNamed
     ? first
     : lines.findIndex((line) => PLACEHOLDER.test(line) && !IN_SENTENCE.test(line));
   if (unfilled >= 0 && !isChosen)
     throw apiError('BAD_UPLOAD', { about: `UNFILLED ${unfilled + 1} ${format}` });
   into.found('PLACEHOLDER', first + 1);
+}
+
+/** Whether a line assigns a value in which a shell would replace a variable or a command. */
+function isExpandedByShell(line: string, isScript: boolean): boolean {
+  const [, exported, value = ''] = /^\s*(export\s+)?\w+=(.*)/.exec(line) ?? [];
+  if (exported === undefined && !isScript) return false;
+  const active = value.replace(/\\.|'[^']*'|("(?:\\.|[^"\\])*")|\s#.*/g, (_, quoted = '') =>
+    quoted.replace(/\\./g, ''),
+  );
+  return /\$[\w({]|`/.test(active);
 }
 
 /** Refuses YAML with `{{` outside any string, where it would begin a map. @throws BAD_UPLOAD */

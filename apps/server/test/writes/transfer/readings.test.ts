@@ -254,3 +254,16 @@ describe('text with two possible readings', () => {
     await fc.assert(property, { seed: 142, numRuns: runs(300) });
   });
 });
+
+it.each([
+  ['env.txt', 'export PATH=$PATH:/opt/bin', true],
+  ['env.txt', 'export NOW="it\'s $(date) o\'clock"', true],
+  ['env.sh', 'NOW=`date`', true],
+  ['.env', 'URL=${HOST}/a', true],
+  ['env.sh', "export WORD='a$b'", false],
+  ['env.sh', 'export PRICE=5$', false],
+  ['app.properties', 'url=${host}/a', false],
+])('notes a value that a shell would expand: %s, %s', async (name, line, isNoted) => {
+  const { notes } = await read(`A=1\n${line}\n`, { name });
+  expect(notes.filter(({ code }) => code === 'PLACEHOLDER')).toMatchObject(isNoted ? [{ line: 2 }] : []);
+});
