@@ -35,5 +35,6 @@ export function moveInHistory(
   return [{ lines, back, draft }, back === 0 ? draft : (lines.at(-back) ?? draft)];
 }
 
-/** Whether a line may be saved in browser storage. `addauth` lines may not, because they contain credentials. */
-export const isKeepable = (line: string): boolean => !/^\s*addauth\b/.test(line);
+/** Whether text may be saved in browser storage. `addauth` and the ACL of a user may not, because they can contain a password. */
+export const isKeepable = (text: string): boolean =>
+  !/(?:^|[\s"'#])addauth\b|\b(?:auth|digest):[^:\s]+:/i.test(text);

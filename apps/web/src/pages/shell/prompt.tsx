@@ -9,7 +9,8 @@ import { commandsOf, mayWrite } from './commands-of.ts';
 import { useShellTexts } from './en.ts';
 import { moveInHistory } from './line-history.ts';
 import css from './shell.module.css';
-import { confirmLastReview, runLines, setHistory, shell, typedText } from './shell-store.ts';
+import { confirmLastReview, runLines, setHistory, shell } from './shell-store.ts';
+import { typedText } from './typed-text.ts';
 
 /** Maximum height of the field, in lines. */
 const ROWS_MAX = 8;

@@ -58,8 +58,6 @@ const STORED = ensembleKey('vivarium.shell');
 
 /** State of the shell. It is kept while the user visits other pages; its session and history also survive a reload. */
 export const shell = createStore<ShellState>({ ...stored(), entries: [] });
-/** Text in the shell's input field. It is kept while the user visits other pages. */
-export const typedText = createStore('');
 let nextId = 1;
 /** Queue that sends command lines one at a time. The first command opens the session that later commands use. */
 let queue: Promise<void> = Promise.resolve();
