@@ -225,3 +225,57 @@ it.each([
 ])('reads %j as %s', async (text, connect) => {
   expect(await readPastedConnection(text, false)).toMatchObject({ connect, skipped: [] });
 });
+
+const BASE = 'zookeeper.connect=zk:1\n';
+const imports = (list: string): string => `spring.config.import=${list}\n`;
+
+it.each([
+  {
+    'app.properties': imports('optional:file:./zk.properties') + BASE,
+    'zk.properties': 'zookeeper.connect=zk:2',
+  },
+  {
+    'app.yml':
+      'spring:\n  config:\n    import:\n      - a.yml\n      - classpath:zk.yml\nzookeeper.connect: zk:1',
+    'a.yml': 'zookeeper.connect: zk:3',
+    'zk.yml': 'zookeeper.connect: zk:2',
+  },
+  {
+    'app.properties': imports('a.properties') + BASE,
+    'a.properties': imports('a.properties,zk.yml'),
+    'zk.yml': 'zookeeper.connect: zk:2',
+  },
+  {
+    'app.properties': `spring.profiles.active=live\n${imports('zk.yml')}${BASE}`,
+    'zk.yml': 'zookeeper.connect: zk:3',
+    'zk-live.yml': 'zookeeper.connect: zk:2',
+  },
+])('follows Spring’s imports in %j', async (files) => {
+  expect(await messagesOf(files as Record<string, string>)).toEqual([
+    expect.stringContaining('using zk:2, based on the file zk'),
+  ]);
+});
+
+it.each([
+  ['spring.profiles.active=${STAGE}\n', 'spring.profiles.active=${STAGE}', 'noProfile'],
+  ['spring.profiles.active=@stage@\n', 'spring.profiles.active=@stage@', 'noProfile'],
+  ['spring.profiles.include=${MORE}\n', 'spring.profiles.include=${MORE}', 'noProfile'],
+  [imports('optional:file:./none.yml'), 'file:./none.yml', 'unreadFile'],
+  [imports('configserver:http://ann:secret@config/?token=a'), 'configserver:http://config/', 'unreadFile'],
+])('names what can override the address of %j', async (text, key, why) => {
+  expect(await messagesOf({ file: text + BASE })).toEqual([expect.stringContaining(`${key} is not used`)]);
+  expect(await readPastedConnection(text + BASE, false)).toMatchObject({
+    connect: 'zk:1',
+    skipped: [{ key, why }],
+  });
+});
+
+it('names the imports and profile files of pasted text, and opens none', async () => {
+  const file = join(saved({ 'zk.yml': 'zookeeper.connect: zk:2' }), 'zk.yml').replaceAll('\\', '/');
+  expect(
+    await readPastedConnection(`spring.profiles.active=live\n${imports(file)}${BASE}`, false),
+  ).toMatchObject({
+    connect: 'zk:1',
+    skipped: [file, 'application-live.*'].map((key) => ({ key, why: 'unreadFile' })),
+  });
+});

@@ -203,6 +203,8 @@ const skipReason = Type.Union([
   Type.Literal('unsupported'),
   Type.Literal('variable'),
   Type.Literal('otherFile'),
+  Type.Literal('unreadFile'),
+  Type.Literal('noProfile'),
   Type.Literal('ofServer'),
   Type.Literal('noHost'),
   Type.Literal('tlsOff'),

@@ -2,7 +2,7 @@ import { parse } from 'node:path';
 import { ConfigError } from '../config-error.ts';
 import { decodedText } from '../decoded-text.ts';
 import { type JaasSections, parseJaas } from '../java/jaas-file.ts';
-import { documentsOfProperties, SpringProfiles } from '../java/spring-profiles.ts';
+import { documentsOfProperties } from '../java/spring-profiles.ts';
 import { elementsOfYaml, readClickHouse } from './clickhouse.ts';
 import { isClickHouseRoot, overrideFilesOf, withOverrides } from './clickhouse-overrides.ts';
 import { readClientKeys } from './client-keys.ts';
@@ -10,6 +10,7 @@ import { withoutCompose, zooCfgOfImage } from './compose.ts';
 import { filesIncludedBy, NO_FILES, type OpenIncluded } from './included-files.ts';
 import { OWN_PREFIX_YAML, propertiesOfBeans, propertiesOfYaml, SPRING_YAML } from './spring.ts';
 import { readDocuments, withAddressSteps } from './spring-documents.ts';
+import { SpringFiles } from './spring-files.ts';
 import { refuseUnusable } from './unusable-text.ts';
 import { flagsIn, propertiesIn, requireUnconditional, withVariables } from './variables.ts';
 import {
@@ -19,7 +20,6 @@ import {
   skip,
   WHOLE_FILE,
   type WrittenSetting,
-  withSteps,
 } from './written-setting.ts';
 import { childOf, parseXml, type XmlElement } from './xml.ts';
 import { dynamicFileOf, isZooCfg, readZooCfg } from './zoo-cfg.ts';
@@ -93,7 +93,7 @@ async function readAnyFormat(text: string, reading: Reading): Promise<ClientText
   }
   if (hasJaas(text) && !SPRING_YAML.test(text)) return readPlainText(text, reading);
   const documents = await springDocumentsOf(text, source);
-  if (documents !== null) return readDocuments(documents, source, await profileFilesOf(documents, reading));
+  if (documents !== null) return readSpring(documents, reading);
   if (isCompose(text) || !CLICKHOUSE_YAML.test(text)) return readPlainText(text, reading);
   return readWithOverrides(await yamlElementsOf(text, source), reading);
 }
@@ -142,29 +142,16 @@ async function yamlDocumentsOf(text: string, source: string): Promise<WrittenSet
   return (await parseYaml(text, source)).map((each) => propertiesOfYaml(each, source));
 }
 
-/** Reads the files of the active profiles, such as application-live.yml beside application.yml. */
-async function profileFilesOf(
-  documents: readonly WrittenSetting[][],
-  { source, open }: Reading,
-): Promise<WrittenSetting[]> {
-  const profiles = new SpringProfiles(documents).effective;
-  const names = profiles
-    .filter((profile) => /^[\w.-]+$/.test(profile))
-    .flatMap((profile) =>
-      ['yaml', 'yml', 'properties'].map((type) => `${parse(source).name}-${profile}.${type}`),
-    );
-  const settings: WrittenSetting[][] = [];
-  for (const name of names) {
-    const file = open(name);
-    if (file === null) continue;
-    const text = tidy(file.text);
-    const parts = name.endsWith('.properties')
-      ? documentsOfProperties(text, propertiesIn(text, name))
-      : await yamlDocumentsOf(text, name);
-    const own = new SpringProfiles(parts).documentsOf(profiles.join(',')).flatMap((at) => parts[at] ?? []);
-    settings.push(own.map((each) => withSteps(each, [{ kind: 'file', name: file.path }])));
-  }
-  return settings.flat();
+async function readSpring(own: WrittenSetting[][], { source, open }: Reading): Promise<ParsedSettings> {
+  const files = new SpringFiles(open, async ({ path, text }) => {
+    const [name, tidied] = [parse(path).base, tidy(text)];
+    return name.endsWith('.properties')
+      ? documentsOfProperties(tidied, propertiesIn(tidied, name))
+      : yamlDocumentsOf(tidied, name);
+  });
+  const [documents, overrides] = await files.read(own, source);
+  const found = readDocuments(documents, source, overrides);
+  return { ...found, skipped: [...found.skipped, ...files.skipped] };
 }
 
 function limited<Document>(documents: Document[], source: string): Document[] {

@@ -50,6 +50,10 @@ const REASONS = {
   unsupported: 'Vivarium does not support this setting',
   variable: 'its value comes from a variable that the file does not define; enter the value directly',
   otherFile: 'it was not found; put a copy beside this file, or pass it to --connect-config',
+  unreadFile:
+    'it can override the address, but was not read; if it sets one, pass a copy to --connect-config',
+  noProfile:
+    "a variable chooses the profile, so the profile's file, which can override the address, was not read; enter the profile's name",
   ofServer: 'it is a server setting; give the client its own certificates or credentials',
   tlsOff: 'TLS is not enabled; set zookeeper.client.secure=true',
   turnedOff: 'another setting disables or overrides it',

@@ -17,7 +17,7 @@ export const PROFILE_CONDITION_KEY =
 const NAME = /[^\s,&|!()]+/g;
 const CONDITION_MAX = 1_024;
 const GROUP_DEPTH_MAX = 16;
-const UNRESOLVED = /\$\{|@.+@|\{\{/;
+export const UNRESOLVED = /\$\{|@.+@|\{\{/;
 
 export class SpringProfiles {
   /** The profiles that the conditions and groups name. Empty if every document always applies. */

@@ -39,6 +39,9 @@ export const en = {
   'why.unsupported': 'Not supported here.',
   'why.variable': 'The value comes from a variable that this text does not define. Paste the actual value.',
   'why.otherFile': 'This file lists the servers. Paste its contents below this text.',
+  'why.unreadFile': 'It can override the address, but was not read. If it sets one, paste it instead.',
+  'why.noProfile':
+    'A variable chooses the profile. If the profile’s own file sets an address, paste it instead.',
   'why.ofServer': 'This is a server setting. Enter the client’s certificates or credentials below.',
   'why.noHost': '0.0.0.0 or a port alone does not identify the server. Enter its host name or address above.',
   'why.tlsOff': 'TLS is off. Turn it on below.',

@@ -39,6 +39,8 @@ export const zh: Record<keyof typeof en, Message> = {
   'why.unsupported': '此处不支持。',
   'why.variable': '其值来自文本中未定义的变量，请直接粘贴该值。',
   'why.otherFile': '服务器列在这个文件中，请把它的内容粘贴到这段文本之后。',
+  'why.unreadFile': '它可能覆盖地址，但没有被读取。如果其中设置了地址，请改为粘贴它的内容。',
+  'why.noProfile': 'profile 由变量决定。如果该 profile 的文件设置了地址，请改为粘贴那个文件。',
   'why.ofServer': '这是服务端配置。请在下方填写客户端的证书或凭据。',
   'why.noHost': '仅凭 0.0.0.0 或端口无法确定这台服务器。请在上方写明它的主机名或地址。',
   'why.tlsOff': '未启用 TLS，可在下方启用。',
