@@ -1,6 +1,13 @@
 // Compares the text of the three pages with each other, and the records behind them with what really happened.
 
-import { type Bounds, FAILOVERS_KEPT, HOUR_MS, type Outage, outageState } from '@vivarium/timeline';
+import {
+  type Bounds,
+  FAILOVERS_KEPT,
+  HOUR_MS,
+  MINUTE_MS,
+  type Outage,
+  outageState,
+} from '@vivarium/timeline';
 import { sessionRecordsIn } from '../../apps/server/src/history/activity/store/session-end-store.ts';
 import { sessionContradictions, sessionFalsehoods } from './check-sessions.ts';
 import type { Pages, Row } from './pages.ts';
@@ -86,6 +93,10 @@ function contradictions({ failover, activity: all, health }: Pages, nowMs: numbe
     found.push('Activity lacks a lost quorum');
   if (figure(/(\d+) elections? in/) > count(all, ELECTION))
     found.push('Health counts more elections than Activity');
+  // Health has a finding for any number of elections here. Its window is 10 minutes.
+  const isInWindow = failover.every(({ atMs }) => atMs <= nowMs && nowMs - atMs < 10 * MINUTE_MS);
+  if (isInWindow && figure(/(\d+) elections? in/) < count(failover, ELECTION))
+    found.push('Health counts fewer elections than Failover');
   return found;
 }
 

@@ -69,7 +69,13 @@ export async function readPages(
       text: joined(text.replaceAll('\0', name), detail, origin),
     };
   });
-  const facts = { sessionEnds: signs, status: ensemble, serverLogs: [], outages: viewModel.current.outages };
+  const facts = {
+    sessionEnds: signs,
+    status: ensemble,
+    serverLogs: [],
+    outages: viewModel.current.outages,
+    missedElections: log.missedElections,
+  };
   const health = [
     judge(restarts, facts, nowMs, healthLimit && 1),
     judge(leaderChanges, facts, nowMs, healthLimit && 0),

@@ -78,6 +78,7 @@ export function openReaders(context: EnsembleContext, eventLog: EventLog) {
     listings,
     observation,
     sessionEnds,
+    missedElections: () => eventLog.missedElections,
     departureOf,
     applications,
     recipes,

@@ -1,4 +1,4 @@
-import type { CheckCost, LocalText } from '@vivarium/contract';
+import type { CheckCost, LocalText, MissedElection } from '@vivarium/contract';
 import type { BackupService } from '../../backups/backup-service.ts';
 import type { ApplicationRegistry } from '../../features/applications/application-registry.ts';
 import type { DemoRunner } from '../../features/demo/demo-runner.ts';
@@ -81,6 +81,7 @@ export interface CollectorDeps {
   readonly applications: ApplicationRegistry;
   readonly recipes: RecipeRegistry;
   readonly sessionEnds: SessionEnds;
+  readonly missedElections?: () => readonly MissedElection[];
   readonly demo: Pick<DemoRunner, 'view'>;
   readonly backups?: Pick<BackupService, 'health'>;
   /** Whether other ensembles of this server are waiting to start. */

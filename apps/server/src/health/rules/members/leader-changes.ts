@@ -3,13 +3,14 @@ import { isAnswering, isElection, seenCause, stateName } from '@vivarium/timelin
 import { LAST_ERRORS } from '../../engine/diagnostic-command.ts';
 import { defineRule } from '../../engine/rule.ts';
 import { aboutEnsemble } from '../../engine/subjects.ts';
-import { outages } from '../../facts/outages.ts';
+import { missedElections, outages } from '../../facts/outages.ts';
 import { status, unansweredGaps } from '../../facts/status.ts';
 import type { CauseCount } from './en.ts';
 import { localize } from './localize.ts';
 
 /** Time in which leader changes are counted, ms. */
 const WINDOW_MS = 600_000;
+const UNOBSERVED: FailoverCause = { kind: 'beforeStart', member: null, text: '' };
 
 export const leaderChanges = defineRule({
   id: 'leader-changes',
@@ -21,8 +22,8 @@ export const leaderChanges = defineRule({
   alert: { forMs: 0, resolveAfterMs: 60_000 },
   command: LAST_ERRORS,
   needs: { status },
-  uses: { outages },
-  check({ status: { members, failovers }, outages: recorded = [] }, context) {
+  uses: { outages, missedElections },
+  check({ status: { members, failovers }, outages: recorded = [], missedElections: missed = [] }, context) {
     const { limit, startedMs } = context;
     const listed = failovers.filter(
       (each) =>
@@ -36,7 +37,8 @@ export const leaderChanges = defineRule({
         ? []
         : { cause, startedAtMs: start.atMs },
     );
-    const changes = [...older, ...listed].filter(({ startedAtMs }) =>
+    const unseen = missed.map(({ sinceMs }) => ({ cause: UNOBSERVED, startedAtMs: sinceMs }));
+    const changes = [...older, ...listed, ...unseen].filter(({ startedAtMs }) =>
       context.isBefore(startedAtMs + WINDOW_MS),
     );
     // Ignore actions taken through Vivarium, because they do not show that the ensemble is unstable.

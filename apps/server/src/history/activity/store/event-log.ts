@@ -5,6 +5,7 @@ import type {
   ApplicationEntry,
   EventLevel,
   LocalText,
+  MissedElection,
   NoticeFacts,
   ZnodeEntry,
 } from '@vivarium/contract';
@@ -124,6 +125,8 @@ export class EventLog {
   readonly lastStoredMs: number | null;
   /** Rises whenever events are dropped, which shifts the positions in `events`. */
   compactions = 0;
+  /** The elections that have no record, for readers that must not unpack `events`. */
+  missedElections: readonly MissedElection[];
   readonly #file: JsonLines<typeof schema>;
   readonly #wallMs: () => number;
   /** A busy tree adds 300 events a minute for hours, and only pages read them. */
@@ -143,6 +146,7 @@ export class EventLog {
     const events = this.#recent(upgradeOutages(stored as StoredEvent[]));
     this.#events = new CompressedList(events, wallMs);
     this.#outages = latestRevisions(events);
+    this.missedElections = events.flatMap(missedOf);
     this.#bytes = file.bytes;
     this.lastStoredMs = stored.length === 0 ? null : stored.reduce(laterTimeOf, 0);
   }
@@ -181,6 +185,7 @@ export class EventLog {
   add(facts: LoggedFacts, atMs = this.#wallMs()): void {
     const event = { atMs, ...facts };
     if (facts.kind === 'outage') this.#outages.set(facts.outage.id, facts.outage);
+    for (const missed of missedOf(event)) this.missedElections = [...this.missedElections, missed];
     this.#events.push(event);
     this.#pending.push(event);
     this.#timer ??= setTimeout(() => this.#write(), WRITE_MS);
@@ -233,6 +238,15 @@ export class EventLog {
     const fromMs = this.#wallMs() - AGE_MAX_MS;
     return events.filter(({ atMs }) => atMs >= fromMs);
   }
+}
+
+/** Returns the election that an event reports, if it has no record. */
+export function missedOf(event: LoggedEvent): MissedElection[] {
+  if (event.kind !== 'notice' || event.facts?.what !== 'elected' || event.failover !== undefined) return [];
+  const { name: leader, epoch, startBoundsMs: bounds } = event.facts;
+  return epoch === null || bounds === undefined
+    ? []
+    : [{ leader, epoch, sinceMs: bounds.min, untilMs: bounds.max }];
 }
 
 /** Lines are not in the order of their times, and those from before the clock was set back have later ones. */

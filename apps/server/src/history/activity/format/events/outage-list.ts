@@ -1,6 +1,6 @@
-import { FAILOVERS_KEPT, type MemberOutage, type MissedElection, type OutageList } from '@vivarium/contract';
+import { FAILOVERS_KEPT, type MemberOutage, type OutageList } from '@vivarium/contract';
 import { type Outage, outageState } from '@vivarium/timeline';
-import type { EventLog, LoggedEvent } from '../../store/event-log.ts';
+import { type EventLog, missedOf } from '../../store/event-log.ts';
 
 /** The outages that caused the recorded elections are among these, so more are listed than there are records. */
 const LISTED_MAX = 3 * FAILOVERS_KEPT;
@@ -35,12 +35,4 @@ function memberOutageOf(outage: Outage): MemberOutage {
   if (outage.wasOutAtStart) listed.wasOutAtStart = true;
   if (outage.isStartUnobserved) listed.isStartUnobserved = true;
   return listed;
-}
-
-function missedOf(event: LoggedEvent): MissedElection[] {
-  if (event.kind !== 'notice' || event.facts?.what !== 'elected' || event.failover !== undefined) return [];
-  const { name: leader, epoch, startBoundsMs: bounds } = event.facts;
-  return epoch === null || bounds === undefined
-    ? []
-    : [{ leader, epoch, sinceMs: bounds.min, untilMs: bounds.max }];
 }
