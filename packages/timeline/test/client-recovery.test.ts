@@ -76,9 +76,9 @@ describe("the client record of a follower's outage", () => {
     ]);
   });
 
-  it('reuses the earlier level only while the earlier outage is recent', () => {
+  it('never reuses the level from before an earlier outage', () => {
     const low = (seconds: number) => calm().has([null, 40, 40], 30).has([0, 40, 40], seconds);
-    expect(low(60).has([null, 40, 40], 6).records).toMatchObject([{ isFinal: true }, { before: 100 }]);
+    expect(low(60).has([null, 40, 40], 6).records).toMatchObject([{ isFinal: true }, { before: 80 }]);
     expect(low(180).has([null, 40, 40], 6).recovery?.before).toBe(80);
   });
 
@@ -153,4 +153,22 @@ it.each([30, 60, 126, 240, 600])('leaves the dip of an outage of %i s out of the
 
 it('ends the record of a leader that only Vivarium cannot reach', () => {
   expect(calm().has([40, 30, 'timeout'], 240).records).toMatchObject([{ isFinal: true }]);
+});
+
+it('sees one outage if a frozen follower resumes, answers once, and then looks for the leader', () => {
+  const watched = new Watched(THREE, [1, 2, 3]);
+  const lasts = (rounds: number, first: () => void): void => {
+    for (let round = 0; round < rounds; round += 1) {
+      first();
+      watched.says(2, 'follower', zxidIn(1), { clients: 10 }).says(3, 'leader', zxidIn(1), { clients: 10 });
+      watched.wait(850);
+    }
+  };
+  const follows = () => watched.says(1, 'follower', zxidIn(1), { clients: 10 });
+  lasts(45, follows);
+  lasts(14, () => watched.fails(1, 'timeout'));
+  lasts(1, follows);
+  lasts(1, () => watched.fails(1, 'not-serving'));
+  lasts(30, follows);
+  expect(watched.view.clients?.recoveries).toMatchObject([{ members: ['zk1'], before: 30, after: 30 }]);
 });

@@ -69,7 +69,9 @@ export function foldClientRecovery(
   const total = totalOf({ ...view, members }, event.type === 'suspended' ? nowMs - event.forMs : nowMs);
   let history: ClientHistory = { ...known, serving, totals: withTotal(known.totals, total) };
 
-  const startsMs = lost.map(({ condition }) => condition.sinceMs ?? nowMs);
+  const startsMs = lost
+    .filter((member) => !isRejoining(member, view, nowMs))
+    .map(({ condition }) => condition.sinceMs ?? nowMs);
   if (failover !== undefined) startsMs.push(failover.startBoundsMs?.min ?? failover.startedMs);
   if (startsMs.length > 0) {
     const sinceMs = Math.min(...startsMs);
@@ -104,6 +106,19 @@ function isServing(member: MemberView): boolean {
 function isAbsent(member: MemberView, nowMs: number): boolean {
   const { state, sinceMs } = member.condition;
   return hasNoClients(member) || (state === 'silent' && nowMs - (sinceMs ?? nowMs) >= LATE_MS);
+}
+
+/** A frozen member that resumes can answer once in its old role, before it notices that it has lost its leader. */
+function isRejoining(
+  { name, condition }: MemberView,
+  { outages = [] }: EnsembleView,
+  nowMs: number,
+): boolean {
+  const last = outages.findLast(
+    ({ kind, member, end }) => kind === 'member' && member === name && end !== null,
+  );
+  if (condition.state !== 'notServing' || last?.condition?.state !== 'silent') return false;
+  return (condition.sinceMs ?? nowMs) - (last.end?.max ?? 0) <= RESIGNED_MS;
 }
 
 function hasFailover({ failovers }: EnsembleView, observation: ClientObservation | undefined): boolean {
@@ -151,14 +166,17 @@ function withNewRecord(known: ClientHistory, startMs: number): ClientHistory {
   const calmTotals = history.totals.filter(({ sinceMs }) => sinceMs <= calmMs);
   const backMs = previous === undefined ? null : (previous.backMs ?? reachedMs(calmTotals, previous.before));
   const fromMs = Math.max(calmMs - BEFORE_MS, backMs ?? Number.NEGATIVE_INFINITY);
-  const lowest = lowestTotal(history.totals, fromMs, calmMs);
   const isStillLow =
     previous !== undefined &&
     backMs === null &&
     (known.observation !== undefined || previous.asOfMs > fromMs);
-  const before = isStillLow ? previous.before : (lowest?.count ?? null);
+  // The lowest total would be the dip of the previous outage.
+  const lowest = isStillLow
+    ? calmTotals.findLast(({ count }) => count !== null)
+    : lowestTotal(history.totals, fromMs, calmMs);
+  const before = lowest?.count ?? null;
   if (before === null) return history;
-  const beforeOn = isStillLow ? previous.beforeOn : lowest?.on;
+  const beforeOn = lowest?.on;
   const record: ClientRecovery = {
     // The start identifies a record, so it must differ from the previous one.
     sinceMs: Math.max(startMs, (previous?.sinceMs ?? 0) + 1),
