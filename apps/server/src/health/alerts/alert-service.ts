@@ -60,6 +60,8 @@ export class AlertService implements Alerts {
   readonly #file: AlertsFile;
   readonly #endSteps: () => void;
   readonly #notifier: Notifier;
+  /** The times at which the problems of firing alerts were found gone, as last saved. */
+  #cleared = '';
   #channels: readonly AlertChannel[];
   readonly #listeners = new Set<(alert: AlertView) => void>();
   readonly #timers: readonly ReturnType<typeof setInterval>[];
@@ -246,7 +248,9 @@ export class AlertService implements Alerts {
       if (!isRepeat) for (const listener of this.#listeners) listener(alert);
       this.#notify(alert);
     }
-    if (changes.length > 0) this.#save();
+    const cleared = this.#notifier.firing.flatMap(({ clearedMs }) => clearedMs ?? []).join();
+    if (changes.length > 0 || cleared !== this.#cleared) this.#save();
+    this.#cleared = cleared;
   }
 
   #sumUp(subjects: readonly string[], to: number): void {

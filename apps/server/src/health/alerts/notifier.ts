@@ -228,10 +228,20 @@ export class Notifier {
       .settle(nowMs, ({ value }) => isOff(value) || isUnknown(value))
       .flatMap(({ value, readingSinceMs: endedMs }): AlertView[] =>
         value.sent
-          ? [{ ...value.sent.alert, endedMs, ...(isUnproven(value, endedMs) && { isUnconfirmed: true }) }]
+          ? [
+              {
+                ...value.sent.alert,
+                endedMs: value.sent.clearedMs ?? endedMs,
+                ...(isUnproven(value, endedMs) && { isUnconfirmed: true }),
+              },
+            ]
           : [],
       );
     for (const [key, { value, reading, readingSinceMs }] of this.#cycle.courses) {
+      if (value.sent && reading !== 'unknown') {
+        const { clearedMs = readingSinceMs, ...sent } = value.sent;
+        value.sent = reading === 'fine' ? { ...sent, clearedMs } : sent;
+      }
       if (!isOff(value) && (reading !== 'unknown' || nowMs - readingSinceMs < UNSEEN_MAX_MS)) continue;
       this.#cycle.forget(key);
       if (value.sent) ends.push({ ...value.sent.alert, endedMs: nowMs, isUnconfirmed: true });

@@ -43,6 +43,8 @@ const storedGap = Type.Object({
 const sentAlert = Type.Object({
   alert: storedAlert,
   toldMs: Type.Number(),
+  /** When its rule first found the problem gone, unless it has returned since. */
+  clearedMs: Type.Optional(Type.Number()),
   /** Whether the alert only says that its subject is not observed. */
   isUnobserved: Type.Optional(Type.Boolean()),
   units: Type.Optional(Type.Array(Type.String())),

@@ -36,6 +36,19 @@ describe('a restored alert', () => {
     ]);
   });
 
+  it.each([
+    ['stays away', {}, 130_000],
+    ['returns', { findings: [staged('a', 1)] }, 200_000],
+  ])('is dated to the end of a finding that %s, also across a gap', (_, later, endedMs) => {
+    const [notifier, scene] = [new Notifier(), Scene.of('a')];
+    evaluate(notifier, scene, 0, { findings: [staged('a', 1)] });
+    for (const [at, moment] of [{}, later, { gaps: { a: [blocked] } }].entries()) {
+      const { results, view } = scene.at(130_000 + 10_000 * at, moment);
+      expect(notifier.step(results, view)).toEqual([]);
+    }
+    expect(evaluate(restarted(notifier), Scene.of('a'), 200_000, {})).toMatchObject([{ alert: { endedMs } }]);
+  });
+
   it('keeps firing while a new gap hides its subject', () => {
     const notifier = fired({ findings: [staged('a', 1)] });
     expect(evaluate(notifier, Scene.of('a'), 200_000, { gaps: { a: [blocked] } })).toEqual([]);
