@@ -1,4 +1,10 @@
-import { type ExpiryCount, type SessionEnd, type SessionRecords, sessionsOf } from '@vivarium/timeline';
+import {
+  type ExpiryCount,
+  expiriesAround,
+  type SessionEnd,
+  type SessionRecords,
+  sessionsOf,
+} from '@vivarium/timeline';
 import type { Collector } from '../engine/collector.ts';
 import { metric, mntr } from './mntr.ts';
 import { serverLogs } from './server-logs.ts';
@@ -26,7 +32,7 @@ export interface ExpirySigns {
   readonly expired: readonly SessionEndFact[];
   readonly unknown: readonly SessionEndFact[];
   readonly counts: readonly ExpiryCount[];
-  /** Number of Vivarium's own sessions that have expired, or may have. */
+  /** Number of Vivarium's own sessions that `counts` may include. */
   readonly own: number;
 }
 
@@ -73,16 +79,23 @@ export const sessionEnds: Collector<ExpirySigns> = {
           (metrics().value ?? []).some(({ value }) => metric(value, 'stale_sessions_expired') !== null);
         const key = [isObserved, ends.length, counts.length, lost.length].join();
         if (last?.records === records && last.key === key) return { value: last.value };
-        const own = ends
-          .filter(({ isOwn, how, evidence }) => isOwn && (how === 'expired' || evidence.includes('deadline')))
-          .flatMap((end) => sessionsOf(end).map(({ session }) => session));
+        const ownEnds = ends.filter(
+          ({ isOwn, how, evidence }) => isOwn && (how === 'expired' || evidence.includes('deadline')),
+        );
+        const own = ownEnds.flatMap((end) => sessionsOf(end).map(({ session }) => session));
+        // A leader's count is lost with its process, so it may lack these sessions.
+        const counted = ownEnds.reduce(
+          (sum, end) =>
+            sum + (end.how === 'expired' ? end.count : Math.min(end.count, expiriesAround(counts, end))),
+          0,
+        );
         const others = ends.filter(({ isOwn }) => !isOwn);
         const value = {
           isObserved,
           expired: others.filter(({ how }) => how === 'expired').flatMap(factsOf),
           unknown: others.filter(({ how }) => how === 'unknown').flatMap(factsOf),
           counts,
-          own: own.length + lost.filter(({ id }) => id === null || !own.includes(id)).length,
+          own: counted + lost.filter(({ id }) => id === null || !own.includes(id)).length,
         };
         last = { records, key, value };
         return { value };

@@ -170,6 +170,7 @@ export async function watch(
   const silent = new Set<string>();
   let unchecked: string[] = [];
   let gaps: string[] = [];
+  let lastIds: string[] = [];
   for (let second = 0; second <= (setting.seconds ?? 45); second += step) {
     nowMs = START_MS + 1_000 * second;
     const { clients: before = [] } = at(second - step);
@@ -193,6 +194,7 @@ export async function watch(
       if (each.rule === 'silent-session') silent.add(`${each.level} ${each.text.en}`);
       else seen.set(each.id, each);
     unchecked = health.unchecked.map(({ rule }) => rule);
+    lastIds = health.findings.map(({ id }) => id);
     gaps = health.unchecked.flatMap((each) => (each.gaps ?? []).map(({ code }) => `${each.rule} ${code}`));
   }
   const findings = [...seen.values()];
@@ -201,6 +203,7 @@ export async function watch(
     unchecked,
     gaps,
     silent: [...silent],
+    lastIds,
     ids: findings.map(({ level, id }) => `${level} ${id}`),
   };
 }

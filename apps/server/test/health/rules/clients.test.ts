@@ -31,6 +31,14 @@ describe('a session that ends', () => {
     expect((await watch(ending({ id: OWN }, true))).ids).toEqual([]);
   });
 
+  it('stays counted if our own session ends later without being counted', async () => {
+    const moment = (second: number) => ({
+      clients: second < 60 ? [{ id: OWN, timeout: 30, heard: Math.min(second, 27), port: null }] : [],
+      metrics: { stale_sessions_expired: Number(second >= 6) },
+    });
+    expect((await watch(moment, { seconds: 75 })).lastIds).toEqual(['session-expired']);
+  });
+
   it.each([1, 2, 5])(
     'is not blamed on a closed session because %i others expire just after it',
     async (crashed) => {
