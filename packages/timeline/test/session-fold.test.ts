@@ -146,3 +146,17 @@ it('forgets short sessions whose end cannot be proven while a member is not answ
   }
   expect(minutes.filter((minute) => fold.listed.get(BigInt(minute)))).toEqual(minutes.slice(-61));
 });
+
+it('keeps a bounded number of closed sessions in memory, and every expired one', () => {
+  const fold = new SessionFold({ idPrefix: 'a', stored: { ends: [], expiries: [] }, isOwn: () => false });
+  fold.report({ session: 0n, how: 'expired', source: 'tap', atMs: 0 });
+  let stored = 0;
+  for (let step = 0; step < 30; step += 1) {
+    const atMs = 20_000 * step;
+    for (let n = 1; n <= 1_000; n += 1)
+      fold.report({ session: BigInt(1_000 * step + n), how: 'closed', source: 'tap', atMs });
+    stored += fold.step(atMs).ends.flatMap(sessionsOf).length;
+  }
+  expect([stored, fold.records.ends.flatMap(sessionsOf).length]).toEqual([30_001, 20_001]);
+  expect([0n, 1n, 30_000n].map((session) => fold.causeOf(session))).toEqual(['expired', null, 'closed']);
+});

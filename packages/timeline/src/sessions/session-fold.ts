@@ -28,6 +28,8 @@ import { ENDED_TOGETHER_MS, SLOW_REPLY_MS } from './session-times.ts';
 const KEPT_MS = HOUR_MS;
 /** More sessions than this that end together fill further records, which bounds the size of a stored line. */
 const RECORD_SESSIONS_MAX = 5_000;
+/** Short-lived clients can close millions of sessions in an hour. Only this many stay in memory. */
+const CLOSED_KEPT_MAX = 20_000;
 
 export interface SessionRecords {
   readonly ends: readonly SessionEnd[];
@@ -79,7 +81,7 @@ export class SessionFold {
     this.#expiries = currentExpiries(options.stored.expiries);
   }
 
-  /** The records of the last hour. */
+  /** The records of the last hour, without the older of very many closes. */
   get records(): SessionRecords {
     return { ends: [...this.#ends.values()], expiries: this.#expiries };
   }
@@ -170,6 +172,11 @@ export class SessionFold {
     for (const end of this.#ends.values()) {
       if (end.how === 'unknown' && this.#isProvenExpired(end)) this.#revise(end, { how: 'expired' });
       if (end.count === 0 || nowMs - end.atMs >= KEPT_MS) this.#forget(end);
+    }
+    let closed = 0;
+    for (const end of [...this.#ends.values()].filter(({ how }) => how === 'closed').reverse()) {
+      closed += end.count;
+      if (closed > CLOSED_KEPT_MAX) this.#forget(end);
     }
     const ends = [...this.#changed.values()];
     this.#changed = new Map();
