@@ -26,7 +26,7 @@ export const en = {
   'chart.largestZnodeBytes': 'Largest znode',
   'chart.connections': 'Connections',
   'chart.packetsReceivedPerSecond': 'Requests per second',
-  stalled: 'Did not respond during part of this interval',
+  stalled: 'No measurements for part of this interval',
   'note.packetsReceivedPerSecond': 'Includes pings and Vivarium',
   'note.answerMs': 'Measured by Vivarium',
   'note.cumulative': 'Since start or reset',

@@ -73,10 +73,12 @@ export function withoutStartup(page: SeriesPage, failovers: readonly FailoverSum
   return { ...page, members };
 }
 
-/** Returns the state that names a stall: the longest one without an answer in a period, or `silent` if none is recorded. */
+/** Returns the state that names a stall: the longest one without service in a period, or `silent` if none is recorded. */
 export function stallState(states: readonly StateSpan[], fromMs: number, toMs: number): StateSpan['state'] {
   const overlapMs = (span: StateSpan): number => Math.min(span.toMs, toMs) - Math.max(span.fromMs, fromMs);
-  const spans = states.filter((span) => isMute(span.state) && overlapMs(span) > 0);
+  const spans = states.filter(
+    (span) => (isMute(span.state) || span.state === 'notServing') && overlapMs(span) > 0,
+  );
   return spans.sort((a, b) => overlapMs(b) - overlapMs(a))[0]?.state ?? 'silent';
 }
 

@@ -26,7 +26,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'chart.largestZnodeBytes': '最大 znode 大小',
   'chart.connections': '连接数',
   'chart.packetsReceivedPerSecond': '每秒请求数',
-  stalled: '该时段内曾无响应',
+  stalled: '该时段内部分时间没有测量值',
   'note.packetsReceivedPerSecond': '含心跳和 Vivarium 自身的读请求',
   'note.answerMs': '由 Vivarium 测得，含网络耗时',
   'note.cumulative': '自启动或重置以来',

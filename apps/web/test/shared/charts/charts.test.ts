@@ -135,6 +135,7 @@ describe('marks', () => {
   it.each([
     ['down', 'refused'],
     ['silent', 'late'],
+    ['notServing', 'saysSo'],
   ] as const)('name a stall by the state that lasted longest: %s', (state, reason) => {
     const states: MemberSeries['states'] = [
       { fromMs: 0, toMs: 1_000, state: 'silent', reason: 'late' },
