@@ -58,7 +58,7 @@ it.each<[string, Partial<FailoverSummary>]>([
     'zk-1 did not respond while zk-3 was down, and nothing was committed',
     { cause: { ...summary.cause, kind: 'silent', absent: [out(3, 'down', -60_000), out(1, 'silent', 0)] } },
   ],
-  ['zk-2 was elected during a monitoring gap', { isUnobserved: true }],
+  ['zk-2 was elected, but the election was not observed', { isUnobserved: true }],
 ])('describes a record as "%s"', (sentence, facts) => {
   const cause = { kind: 'leaderLost', member: 1, text: '' } as const;
   expect(causeSentence({ ...summary, cause, ...facts }, (id) => `zk-${id}`, english)).toBe(sentence);
