@@ -134,6 +134,7 @@ export {
   currentExpiries,
   currentSessionEnds,
   type ExpiryCount,
+  expiriesAmong,
   expiriesAround,
   type SessionEnd,
   type SessionEndCause,

@@ -89,3 +89,30 @@ export function expiriesAround(
     0,
   );
 }
+
+/**
+ * Returns the leader's count of expiries for a group of sessions, given as the record of each. The leader names no
+ * session, so this is 0 if the count may belong to other recorded sessions, or is too high for the group.
+ */
+export function expiriesAmong(
+  group: readonly SessionEnd[],
+  period: Pick<SessionEnd, 'fromMs' | 'atMs'>,
+  { ends, expiries }: { readonly ends: readonly SessionEnd[]; readonly expiries: readonly ExpiryCount[] },
+): number {
+  const counts = expiries.filter((each) => expiriesAround([each], period) > 0);
+  const total = expiriesAround(counts, period);
+  if (total === 0 || total > group.filter(mayHaveExpired).length) return 0;
+  const isShared = ends.some(
+    (end) =>
+      expiriesAround(counts, end) > 0 &&
+      mayHaveExpired(end) &&
+      group.filter(({ id }) => id === end.id).length < end.count,
+  );
+  return isShared ? 0 : total;
+}
+
+/** A session that `dump` has listed, which also shows its ephemeral znodes, has not expired before its deadline. */
+function mayHaveExpired({ how, evidence, clients }: SessionEnd): boolean {
+  if (how !== 'unknown') return how === 'expired';
+  return evidence.includes('deadline') || clients.some(({ ephemerals }) => ephemerals === null);
+}

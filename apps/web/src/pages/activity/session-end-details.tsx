@@ -39,7 +39,9 @@ export function SessionEndDetails({ entry }: { readonly entry: SessionEndEntry }
           <p>{t(entry.wasSilent ? 'cause.silent' : 'cause.unknown')}</p>
         </>
       ) : null}
-      {removed === 0 ? null : <h3>{t('removed.heading', { n: removed })}</h3>}
+      {removed === 0 ? null : (
+        <h3>{t(zxid === null ? 'removed.heading.atLeast' : 'removed.heading', { n: removed })}</h3>
+      )}
       <ul>
         {shown.map((path) => (
           <li key={path}>

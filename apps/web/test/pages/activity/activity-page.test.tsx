@@ -100,7 +100,7 @@ it.each<[Partial<SessionEndEntry>, RegExp]>([
   expect(textOf('activity-list')).toMatch(text);
   fireEvent.click(screen.getByText('/registry/pay-2'));
   await settle();
-  screen.getByText('1 ephemeral znode was removed');
+  screen.getByText('At least 1 ephemeral znode was removed');
   expect(shown()).not.toContain(client.alias);
 });
 

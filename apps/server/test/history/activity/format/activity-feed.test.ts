@@ -424,6 +424,44 @@ it('counts all sessions of a mass end in one row, beside the count of the leader
   expect([sum(entries), counts.writes, counts.sessions]).toEqual([2_000, 2_000, 2_000]);
 });
 
+it.each([
+  ['another row may have it', 3, {}, 3, []],
+  ['it exceeds the row', 0, {}, 8, []],
+  ['the other row was gone before its deadline', 3, { evidence: ['dump'] }, 3, [START_MS + 30_000]],
+] as const)("gives the leader's count to at most one row if %s", async (_, others, facts, count, rows) => {
+  const { feed, log } = await recording('watch');
+  const ended = (ids: number[], seconds: number, more: object) => {
+    const sessions = ids.map((id) => `0x${id}`);
+    const clients = [{ host: null, timeoutMs: 10_000, ephemerals: 0, sessions }];
+    const line = endLine(sessions, 'unknown', START_MS, START_MS + 1_000 * seconds);
+    log.add({ ...line, clients, evidence: ['dump', 'deadline'], ...more } as LoggedFacts);
+  };
+  if (others > 0) ended([4, 5, 6], 5, facts);
+  ended([1, 2, 3], 30, {});
+  log.add({ kind: 'expiries', id: 'a', fromMs: START_MS, atMs: START_MS + 24_000, count });
+  const ends = (await feed({ kind: 'sessions' })).entries.filter((each) => each.kind === 'sessionEnd');
+  expect(ends).toHaveLength(others > 0 ? 2 : 1);
+  expect(ends.filter(({ leaderCount }) => leaderCount).map(({ atMs }) => atMs)).toEqual(rows);
+});
+
+it('keeps an unexplained removal out of the row of a mass removal in another folder', async () => {
+  const { expire, feed } = await recording('watch');
+  expire(1, 99n, ['/svc/a/n0']);
+  for (let id = 1n; id <= 20n; id += 1n) expire(8, id, [`/svc/b/n${id}`]);
+  const rows = (await feed()).entries.filter((entry) => entry.kind === 'sessionEnd');
+  expect(rows.map(({ removed }) => removed)).toEqual([1, 20]);
+});
+
+it.each([
+  [20, /\(and 19 similar\)/],
+  [3 * ACTIVITY_PAGE, /\(and at least [\d,]+ similar\)/],
+])('marks a burst of %i among the latest events only if its start is cut off', async (changes, text) => {
+  const { log, reader } = await recording('watch');
+  for (let n = 0; n < changes; n += 1) log.add(left(null));
+  const { entries } = await reader.latest({ level: 'important' });
+  expect(entries).toMatchObject([{ text: { en: expect.stringMatching(text) } }]);
+});
+
 it('lists two sessions of different hosts separately, however close their ends', async () => {
   const { expire, feed, clients } = await recording('tap');
   for (const id of [1n, 2n]) {

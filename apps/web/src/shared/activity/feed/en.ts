@@ -142,6 +142,8 @@ export const en = {
   deleted: 'Deleted',
   allChanges: 'All changes',
   'removed.heading': ({ n }) => `${plural(n, 'ephemeral znode was', 'ephemeral znodes were')} removed`,
+  'removed.heading.atLeast': ({ n }) =>
+    `At least ${plural(n, 'ephemeral znode was', 'ephemeral znodes were')} removed`,
   'removed.perhapsMore': 'The session may have owned other znodes that Vivarium had not yet read.',
   cause: 'Cause',
   'cause.unknown': 'Unknown. ZooKeeper does not report whether a session was closed or expired.',

@@ -132,6 +132,7 @@ export const zh: Record<keyof typeof en, Message> = {
   deleted: '删除',
   allChanges: '全部变更',
   'removed.heading': ({ n }) => `${formatInteger(n)} 个临时节点被移除`,
+  'removed.heading.atLeast': ({ n }) => `至少 ${formatInteger(n)} 个临时节点被移除`,
   'removed.perhapsMore': '该会话可能还拥有 Vivarium 未读取过的其他节点。',
   cause: '原因',
   'cause.unknown': '未知。ZooKeeper 不会报告会话是被关闭还是过期。',

@@ -13,13 +13,15 @@ const BURST_MS = 30_000;
 /** A burst of this many changes is listed as one entry. */
 const BURST_MIN = 4;
 
-type Change = LoggedChange & { readonly atMs: number };
+type Change = LoggedChange & { readonly atMs: number; readonly isPartial?: boolean };
 
 export interface ChangesRequest extends Pick<ActivityQuery, 'application'> {
   readonly filters: Filters;
   readonly masks: Pick<Masks, 'isMasked' | 'masksBelow'>;
   readonly aliasOf: (session: bigint) => string;
   readonly addressOf: (session: bigint) => string | null;
+  /** For each kind of change, the time up to which the given events are incomplete. */
+  readonly cutMs?: ReadonlyMap<string, number>;
 }
 
 const localize = createLocalizer({
@@ -29,12 +31,12 @@ const localize = createLocalizer({
       expired: '; its predecessor’s session expired',
       closed: '; its predecessor closed its session',
     },
-    more: (n: number) => ` (and ${count(n)} similar)`,
+    more: (n: number, isPartial: boolean) => ` (and ${isPartial ? 'at least ' : ''}${count(n)} similar)`,
   },
   zh: {
     own: { expired: '，其会话已过期', closed: '，它关闭了会话' },
     former: { expired: '，前任的会话已过期', closed: '，前任关闭了会话' },
-    more: (n: number) => `（另有 ${count(n)} 项类似变化）`,
+    more: (n: number, isPartial: boolean) => `（另有${isPartial ? '至少' : ''} ${count(n)} 项类似变化）`,
   },
 });
 
@@ -44,7 +46,10 @@ export function applicationEntries(events: readonly LoggedEvent[], request: Chan
     .filter((event) => event.kind === 'application')
     .filter((change) => isWanted(change, request))
     .sort((a, b) => a.atMs - b.atMs);
-  return foldBursts(changes).map((change) => timedEntryOf(change, request));
+  return foldBursts(changes).map((change) => {
+    const isPartial = change.atMs - (request.cutMs?.get(change.what) ?? Number.NEGATIVE_INFINITY) <= BURST_MS;
+    return timedEntryOf({ ...change, isPartial }, request);
+  });
 }
 
 /** Returns an entry for every change of an application among `events`, with its event. Bursts are not folded. */
@@ -100,7 +105,7 @@ function entryOf(change: Change, { masks, aliasOf }: ChangesRequest): Applicatio
     [
       (isMasked ? masked.text : change.text)[language],
       how === null ? '' : t[what === 'leader' ? 'former' : 'own'][how],
-      more === 0 ? '' : t.more(more),
+      more === 0 ? '' : t.more(more, change.isPartial === true),
     ].join(''),
   );
   return {

@@ -1,7 +1,7 @@
 import { grouped } from '@vivarium/base';
 import type { SessionEndEntry } from '@vivarium/contract';
 import { hex64, parentOrNull } from '@vivarium/jute';
-import { ENDED_TOGETHER_MS, type ExpiryCount, expiriesAround } from '@vivarium/timeline';
+import { ENDED_TOGETHER_MS, expiriesAmong, type SessionRecords } from '@vivarium/timeline';
 import { describeEnsembleAt, ensembleAt } from '../../../../source/ensemble/past/ensemble-at.ts';
 import { topOf } from '../../store/change-levels.ts';
 import type { ActivitySources } from './activity-sources.ts';
@@ -50,8 +50,11 @@ function watchedRows(removals: readonly Removal[]): Removal[][] {
   const keyOf = (removal: Removal): string => `${kindOf(removal)} ${parentOrNull(removal.paths[0] ?? '/')}`;
   const chains = chainsOf(removals, keyOf, () => STEADY_GAP_MS);
   // Without a known end, a removal elsewhere in the tree is more likely unrelated, such as the release of a lock.
-  const scopeOf = (removal: Removal): string =>
-    removal.how === null ? topOf(removal.paths[0] ?? '/') : kindOf(removal);
+  const masses = new Set(chains.filter(({ length }) => length >= MANY).flat());
+  const scopeOf = (removal: Removal): string => {
+    if (removal.how !== null) return kindOf(removal);
+    return masses.has(removal) ? keyOf(removal) : topOf(removal.paths[0] ?? '/');
+  };
   return [
     ...chains.filter((chain) => isChurn(chain) && chain[0]?.how !== null),
     ...chainsOf(chains.filter((chain) => !isChurn(chain)).flat(), scopeOf, () => ENDED_TOGETHER_MS),
@@ -85,7 +88,7 @@ export function hasEffects(row: readonly Removal[]): boolean {
 export function sessionEndEntry(
   row: readonly Removal[],
   changes: readonly TimedEntry[],
-  expiries: readonly ExpiryCount[],
+  records: SessionRecords,
   { clients, past }: Pick<ActivitySources, 'clients' | 'past'>,
 ): SessionEndEntry {
   const { session, atMs, zxid, how: last } = row.at(-1) as Removal;
@@ -116,7 +119,8 @@ export function sessionEndEntry(
   };
   const firstAtMs = row.reduce((first, each) => Math.min(first, each.firstAtMs), atMs);
   if (firstAtMs < atMs && row.some(({ count }) => count === 0)) entry.endedAfterMs = firstAtMs;
-  const leaderCount = how === 'unknown' ? expiriesAround(expiries, { fromMs: firstAtMs, atMs }) : 0;
+  const ends = row.flatMap(({ end }) => end ?? []);
+  const leaderCount = how === 'unknown' ? expiriesAmong(ends, { fromMs: firstAtMs, atMs }, records) : 0;
   if (leaderCount > 0) entry.leaderCount = leaderCount;
   if (how === 'expired' && row.every(({ end }) => end?.evidence.includes('silence'))) entry.wasSilent = true;
   if (row.length === 1) return entry;

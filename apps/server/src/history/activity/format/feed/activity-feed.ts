@@ -114,7 +114,7 @@ function rowsOf(
     folded: [...watched.folded, ...(tapped?.folded ?? [])],
     removals: ends.rows.flatMap(({ removals }) => removals.filter(({ count }) => count > 0)),
   };
-  const { expiries } = sessionRecordsIn(ends.rows.length > 0 ? sources.log.events : []);
+  const records = sessionRecordsIn(ends.rows.length > 0 ? sources.log.events : []);
   const roleOf = (session: bigint) => sources.clients.view(session).role?.role ?? null;
   return [
     ...timed.flatMap((each) =>
@@ -132,7 +132,7 @@ function rowsOf(
         ({ removals, effects }): Row => ({
           atMs: (removals.at(-1) as Removal).atMs,
           kinds: kindsOfEnd(removals, effects),
-          build: () => sessionEndEntry(removals, effects, expiries, sources),
+          build: () => sessionEndEntry(removals, effects, records, sources),
         }),
       ),
   ];

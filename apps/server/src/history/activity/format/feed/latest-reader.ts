@@ -90,7 +90,7 @@ export class LatestReader {
     const stored = [...events, ...(sources.unlogged?.() ?? [])];
     const all = [
       ...listed.filter((each) => others !== 'true' || !isAudited(each)),
-      ...applicationEntries(events, { filters, masks, ...names }),
+      ...applicationEntries(events, { filters, masks, ...names, cutMs: recent.cutMs }),
       ...watchedEntries(sources, stored, actions, { fromMs, toMs, path }),
     ];
     const { entries, more } = latestEvents(all, level);

@@ -23,6 +23,8 @@ export class RecentEvents {
   revision = 0;
   /** Whether older events were left out. */
   isCut = false;
+  /** For each kind of change of an application, the time of the newest one that was left out. */
+  readonly cutMs = new Map<string, number>();
   readonly #kept = new Map<string, { readonly position: number; readonly event: LoggedEvent }[]>();
   /** Paths that a recipe has reported as changed configuration. A line of any level replaces such a notice. */
   readonly #configured = new Set<string | null>();
@@ -61,7 +63,8 @@ export class RecentEvents {
       this.#kept.set(category, kept);
       this.revision += 1;
       if (kept.push({ position: this.#position, event }) <= KEPT_MAX) continue;
-      kept.shift();
+      const cut = kept.shift()?.event;
+      if (cut?.kind === 'application') this.cutMs.set(cut.what, cut.atMs);
       this.isCut ||= category !== 'context';
     }
   }
