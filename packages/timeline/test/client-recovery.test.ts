@@ -76,7 +76,7 @@ describe("the client record of a follower's outage", () => {
     ]);
   });
 
-  it('never reuses the level from before an earlier outage', () => {
+  it('does not reuse the level from before an earlier outage', () => {
     const low = (seconds: number) => calm().has([null, 40, 40], 30).has([0, 40, 40], seconds);
     expect(low(60).has([null, 40, 40], 6).records).toMatchObject([{ isFinal: true }, { before: 80 }]);
     expect(low(180).has([null, 40, 40], 6).recovery?.before).toBe(80);

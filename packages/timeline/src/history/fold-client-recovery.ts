@@ -174,9 +174,12 @@ function withNewRecord(known: ClientHistory, startMs: number): ClientHistory {
   const lowest = isStillLow
     ? calmTotals.findLast(({ count }) => count !== null)
     : lowestTotal(history.totals, fromMs, calmMs);
-  const before = lowest?.count ?? null;
+  // If service had only just resumed, no total lies between the two outages.
+  const isBackToBack =
+    isStillLow && known.observation !== undefined && (known.observation.resumedMs ?? startMs) > calmMs;
+  const before = isBackToBack ? previous.before : (lowest?.count ?? null);
   if (before === null) return history;
-  const beforeOn = lowest?.on;
+  const beforeOn = isBackToBack ? previous.beforeOn : lowest?.on;
   const record: ClientRecovery = {
     // The start identifies a record, so it must differ from the previous one.
     sinceMs: Math.max(startMs, (previous?.sinceMs ?? 0) + 1),
