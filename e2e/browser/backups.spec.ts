@@ -1,3 +1,4 @@
+import { deleteBackup } from './delete-backup.ts';
 import { accessibilityProblems, expectClean, inBothStyles, PHONE, WIDE } from './page-checks.ts';
 import { expect, test } from './vivarium.ts';
 
@@ -92,4 +93,5 @@ test('History restores a value from a backup, and a schedule lists what it will 
     .click();
   await page.getByRole('dialog').getByRole('button', { name: /^Save/ }).click();
   await expect.poll(async () => Buffer.from((await other.getData('/rps')).data ?? []).toString()).toBe('500');
+  await deleteBackup(page);
 });

@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import type { ZooKeeper } from '@vivarium/client';
+import { deleteBackup } from './delete-backup.ts';
 import { expectClean } from './page-checks.ts';
 import { expect, test } from './vivarium.ts';
 
@@ -79,13 +80,7 @@ test('a restore lists newer znodes deselected, and deletes only the selected one
   await press(page, 'Restore 1 and delete 1');
   await expect.poll(() => childrenOf(other, '/pay')).toEqual(['note']);
   expect(await valueAt(other, '/pay')).toBe('good');
-  // Other tests of this worker expect no backup.
-  await page.getByRole('link', { name: 'Backups' }).click();
-  await page.locator('[data-backup]').getByRole('rowheader').first().click();
-  await press(page, /^Actions$/);
-  await page.getByRole('menuitem', { name: 'Delete…' }).click();
-  await press(page, 'Delete backup');
-  await expect(page.getByRole('dialog')).toHaveCount(0);
+  await deleteBackup(page);
 });
 
 test('an import prunes only after its guessed root is confirmed @ci', async ({ page, vivarium, other }) => {
