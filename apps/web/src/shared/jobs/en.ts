@@ -2,6 +2,7 @@ import type { Catalogue } from '../i18n/message.ts';
 import { formatInteger, plural } from '../i18n/plural.ts';
 import { createTexts } from '../i18n/texts.ts';
 import { en as countNames } from './count-en.ts';
+import { en as holderNotes } from './holder-en.ts';
 
 export const en = {
   title: 'Jobs',
@@ -207,16 +208,7 @@ export const en = {
   'delete.denied': ({ n }) =>
     `Vivarium does not have permission to read or delete ${plural(n, 'znode', 'znodes')}.`,
   'delete.undoable': 'You can undo this.',
-  'holder.lock': ({ name }) => `${name} holds this lock.`,
-  'holder.election': ({ name }) => `${name} is the leader of this election.`,
-  'holder.session': ({ name, session }) => `${name} (session ${session})`,
-  'holder.next': ({ next }) => `${next} will take over.`,
-  'holder.nobody': 'Nobody is waiting, so the next client to ask will take over.',
-  'holder.shared': 'The other readers will keep the lock.',
-  'holder.risk':
-    'The current client may not notice, so two clients may act at once. Stop it first if it is still running.',
-  'delete.ephemeral':
-    'This znode is ephemeral. Its client may rely on it for a lock or registration and might not recreate it.',
+  ...holderNotes,
   'delete.ephemerals': ({ n, owners }) =>
     `Also delete ${plural(n, 'ephemeral znode', 'ephemeral znodes')} owned by ${plural(owners, 'live session', 'live sessions')}. Ephemeral znodes cannot be restored.`,
   'delete.type': ({ name, n }) => `Type ${name} to delete ${plural(n, 'znode', 'znodes')}`,

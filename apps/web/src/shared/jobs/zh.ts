@@ -2,6 +2,7 @@ import type { Message } from '../i18n/message.ts';
 import { formatInteger } from '../i18n/plural.ts';
 import { zh as countNames } from './count-zh.ts';
 import type { en } from './en.ts';
+import { zh as holderNotes } from './holder-zh.ts';
 
 export const zh: Record<keyof typeof en, Message> = {
   title: '任务',
@@ -189,14 +190,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'delete.try': '删除',
   'delete.denied': ({ n }) => `Vivarium 无权读取或删除其中 ${formatInteger(n)} 个节点。`,
   'delete.undoable': '此操作可以撤销。',
-  'holder.lock': ({ name }) => `${name} 正持有这把锁。`,
-  'holder.election': ({ name }) => `${name} 是这个选举的 leader。`,
-  'holder.session': ({ name, session }) => `${name}（会话 ${session}）`,
-  'holder.next': ({ next }) => `${next} 将接替它。`,
-  'holder.nobody': '目前没有等待者，下一个发起请求的客户端将接替它。',
-  'holder.shared': '其他读者将继续持有这把锁。',
-  'holder.risk': '当前客户端可能不会察觉，导致两个客户端同时工作。如果它仍在运行，请先停止它。',
-  'delete.ephemeral': '这是临时节点。其客户端可能靠它持有锁或注册服务，且不一定会重新创建它。',
+  ...holderNotes,
   'delete.ephemerals': ({ n, owners }) =>
     `一并删除 ${formatInteger(owners)} 个在线会话的 ${formatInteger(n)} 个临时节点。这些节点无法恢复。`,
   'delete.type': ({ name, n }) => `输入 ${name} 以删除 ${formatInteger(n)} 个节点`,

@@ -68,13 +68,11 @@ export function TakeLines({ ours, theirs, source }: TakeLinesProps) {
     if (own === null || other === null || (draft && !editsAlike(draft.view, own.view))) return null;
     const base = draft ?? draftOf(ours, own.text, own.view);
     const lines = lineOffers(base.baseText, base.text, other.text);
-    const takers = lines
-      .slice(0, LINES_OFFERED)
-      .map(({ line, pending }) => ({
-        line,
-        isTaken: pending === null,
-        text: pending && takeLine(base.text, other.text, pending),
-      }));
+    const takers = lines.slice(0, LINES_OFFERED).map(({ line, pending }) => ({
+      line,
+      isTaken: pending === null,
+      text: pending && takeLine(base.text, other.text, pending),
+    }));
     return { base, takers, more: lines.length - takers.length };
   }, [ours, theirs, draft]);
   if (offer === null || (offer.takers.length === 0 && draft === undefined)) return null;
