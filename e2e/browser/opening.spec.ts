@@ -79,6 +79,8 @@ test('overlapping clicks show each value under its own path, and keys reach only
   await pressOn(page.getByText('Loading znode…'));
   await page.keyboard.type('77');
   releaseC();
+  await expect(editor(page)).toBeFocused();
+  await page.keyboard.press('Control+Home');
   await expect(editor(page)).toContainText('value of c');
   await typeAtEnd(' tw');
   releaseB();
@@ -87,9 +89,11 @@ test('overlapping clicks show each value under its own path, and keys reach only
   await pressOn(page.getByRole('dialog').locator('[data-main]:enabled'));
   await expect(page.getByTestId('edits')).toBeHidden();
   const stored = await Promise.all(NAMES.map((name) => other.getData(`/o/${name}`)));
-  expect(stored.map(({ data }) => Buffer.from(data ?? []).toString())).toEqual(
-    ['a one', 'b', 'c two'].map(textOf),
-  );
+  expect(stored.map(({ data }) => Buffer.from(data ?? []).toString())).toEqual([
+    textOf('a one'),
+    textOf('b'),
+    `${textOf('c two')}77`,
+  ]);
   expect(await shown()).toEqual(['/o/a: value of a', '/o/c: value of c']);
 });
 
@@ -129,4 +133,39 @@ test('going back takes the focus off the previous value’s controls, and its un
   await page.keyboard.press('Control+z');
   await expect(editor(page).locator('.cm-line').first()).toHaveText('value of a');
   await expect(page.getByTestId('editor-state')).toHaveAttribute('data-state', 'clean');
+});
+
+test('keys typed into the frame of a loading value become a draft of that znode @ci', async ({
+  page,
+  other,
+}) => {
+  const [releaseB, releaseC] = [await holdReads(page, '/o/b'), await holdReads(page, '/o/c')];
+  const frame = page.locator('[role=tabpanel] div:has(> p.note)');
+  await pressOn(row(page, '/o/b'));
+  await pressOn(frame);
+  await page.keyboard.type('left behind');
+  await pressOn(row(page, '/o/c'));
+  await expect(page.getByTestId('node-path')).toHaveText('/o/c');
+  await pressOn(frame);
+  // Outside a field, "g h" and "?" are shortcuts.
+  await page.keyboard.type('gh ?\nxy');
+  await page.keyboard.press('Backspace');
+  const typing = page.keyboard.type('0123456789', { delay: 30 });
+  releaseC();
+  await typing;
+  await expect(editor(page)).toBeFocused();
+  await page.keyboard.type('!');
+  releaseB();
+  await pressOn(row(page, '/o/b'));
+  await expect(page.getByTestId('edits')).toContainText(/2 unsaved changes.*2 are in o/);
+  await page.keyboard.press('Control+s');
+  await pressOn(page.getByRole('dialog').locator('[data-main]:enabled'));
+  await expect(page.getByTestId('edits')).toBeHidden();
+  const stored = await Promise.all(NAMES.map((name) => other.getData(`/o/${name}`)));
+  const added = stored.map(({ data }, at) =>
+    Buffer.from(data ?? [])
+      .toString()
+      .replace(textOf(NAMES[at]!), ''),
+  );
+  expect(added).toEqual(['', 'left behind', 'gh ?\nx0123456789!']);
 });

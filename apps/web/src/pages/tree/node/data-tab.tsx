@@ -46,7 +46,7 @@ export function DataTab({
 }: DataTabProps) {
   const t = useNodeTexts();
   const tValue = useValueTexts();
-  const { search, go } = useTreeParams();
+  const { path, search, go } = useTreeParams();
   const [, redraw] = useReducer((count: number) => count + 1, 0);
   const draft = useStore(editedPaths, () => (isPast ? undefined : drafts.get(node.path)));
   const { stored, opened, shown, show, isChosen } = useViews(node, draft);
@@ -83,7 +83,7 @@ export function DataTab({
         <div ref={dropFocus} className={`row ${css.bar}`} data-loading>
           {chain}
         </div>
-        <LoadingEditor />
+        <LoadingEditor {...{ path, canWrite, onLeave }} />
       </div>
     );
   return (

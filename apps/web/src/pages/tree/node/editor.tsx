@@ -20,6 +20,7 @@ import { useWaitingChange } from '../save/waiting-saves.ts';
 import { isSaveKey } from '../sheet/cell-input.tsx';
 import { CodeArea } from './code/lazy-code-area.ts';
 import { continuedDrafts, openEditor } from './draft.ts';
+import { takeEarlyInput } from './early-input.ts';
 import css from './node.module.css';
 import { type Caret, PlainArea } from './plain-area.tsx';
 import { type DraftSource, useDraft } from './use-draft.ts';
@@ -65,6 +66,14 @@ function useEditing(props: EditorProps) {
     caret.current = { anchor, head: anchor };
     focus();
   };
+  useLayoutEffect(() => {
+    const early = takeEarlyInput(node.path);
+    if (early === undefined) return;
+    if (early.text !== '' && props.canWrite) type(shown + early.text.replaceAll('\n', lineBreak));
+    if (!early.hasFocus) return;
+    caret.current = { anchor: Infinity, head: Infinity };
+    focus();
+  });
   useLayoutEffect(() => {
     const flush = (): void => editing.typing.flush.current?.();
     openEditor.set({ path: node.path, node, flush, shown, moveCaret: show });

@@ -170,7 +170,7 @@ function Elsewhere({ paths }: { readonly paths: readonly string[] }) {
       onClick={show}
     >
       {t('edit.elsewhere', {
-        n: others.length,
+        n: (folders.size === 1 ? paths.filter((path) => parentOf(path) === folder) : others).length,
         folders: folders.size,
         name: displayPath(nameOf(folder)) || '/',
       })}
