@@ -2,6 +2,7 @@ import type { Page } from '@playwright/test';
 import type { ZooKeeper } from '@vivarium/client';
 import { deleteBackup } from './delete-backup.ts';
 import { expectClean } from './page-checks.ts';
+import { pressOn } from './real-input.ts';
 import { expect, test } from './vivarium.ts';
 
 const press = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).click();
@@ -29,6 +30,13 @@ test('Compare promotes filtered rows, a deletion and a single line @ci', async (
   await vivarium.open(page, '/c/local/compare?path=/production&other=/staging');
   const rows = page.getByRole('grid', { name: 'Differences' }).locator('[data-path]');
   await expect(rows).toHaveText([/^db.*pool=10 → 25/, /^old/, /^rps.*500 → 900/, /^secrets/]);
+  // The pointer rests on the table, which then holds its rows until the click.
+  const all = page.getByRole('grid', { name: 'Differences' }).locator('thead input');
+  for (const selected of [3, 0]) {
+    await rows.first().hover();
+    await pressOn(all, 100);
+    await expect(rows.locator('input:checked')).toHaveCount(selected);
+  }
   await page.getByLabel('Select /production/secrets').check();
   await page.getByLabel('Filter differences').fill('-secrets');
   await expect(page).toHaveURL(/has=-secrets/);

@@ -12,8 +12,14 @@ export function usePointerHold<Row>(entries: readonly TableEntry<Row>[]): Pointe
   // Listen from the start: a quick click can arrive before the render that begins the hold.
   useEffect(() => {
     const stop = new AbortController();
+    const release = ({ type, target, eventPhase }: Event): void => {
+      // Rendering resets a check box that the click has just toggled, so its handler must run first.
+      const isEarly = type === 'click' && eventPhase === Event.CAPTURING_PHASE;
+      if (!isEarly || !(target instanceof HTMLInputElement)) setHeld(false);
+    };
     for (const type of ['click', 'keydown'])
-      addEventListener(type, () => setHeld(false), { capture: true, signal: stop.signal });
+      addEventListener(type, release, { capture: true, signal: stop.signal });
+    addEventListener('click', release, { signal: stop.signal });
     return () => stop.abort();
   }, []);
   return {
