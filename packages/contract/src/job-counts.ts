@@ -84,6 +84,7 @@ interface CountsOf {
     | 'skipped'
     | 'hiddenName'
     | 'badFileName'
+    | 'secrets'
     | 'withoutAcl'
     | 'withoutKind';
   readonly importPlan: PlanCount;

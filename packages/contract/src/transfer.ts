@@ -57,6 +57,7 @@ export type ExportTail = Static<typeof exportTail>;
 
 /**
  * Starts an `export` job. Its `counts` are: nodes, bytes, missed. The file can be downloaded from /api/jobs/file.
+ * It also counts secrets: the masked values and known secrets that the file contains.
  * The job is partly done if it has missed a znode other than the servers' own, or the hashes of an ACL.
  *
  * A ZIP export also counts and lists: skipped (ephemeral nodes), withoutAcl (the ACL is not open), withoutKind (known

@@ -40,6 +40,7 @@ const SECRETS_NOTE =
   'A directory never contains masked values or known secrets. A .zip or .jsonl file keeps them, if you may reveal them.';
 
 const NOTES: Partial<Record<CountName<'export'>, string>> = {
+  secrets: 'Masked values or known secrets that the file contains in clear text',
   skipped: 'Skipped ephemeral znodes',
   withoutAcl: 'Exported without their restricted ACL',
   withoutKind: 'Exported without their container or TTL type',

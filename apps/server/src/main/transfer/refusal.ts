@@ -10,16 +10,24 @@ function nextStepOf({ code, about = '', next }: Fault): string {
       return `It affects ${about}. If that is intended, add --allow-harmful.`;
     case 'REASON_NEEDED':
       return 'Add --reason TEXT and --ticket ID.';
+    case 'MASK_NEEDED':
+      return next.replace('vivarium.yaml', 'vivarium.yaml (or in the file given to --connect-config)');
     case 'ROOT_GUESSED':
       if (about === '/')
         return "The file's paths start at /. List only paths below --target, or use relative names.";
       return `The file's paths are below ${about}. Use that as --target, or remove it from the names in the file.`;
     case 'BAD_UPLOAD':
       if (about.includes('PROFILE')) return 'Check --profile.';
-      return about.includes('UTF8') ? 'Save the file as UTF-8, or specify its --encoding.' : '';
+      return /UTF8|^ENCODING /.test(about) ? 'Save the file as UTF-8, or specify its --encoding.' : '';
     default:
       return next;
   }
+}
+
+/** The API's text for a wrong encoding names a parameter that commands do not have. */
+function meaningOf({ code, about = '', meaning }: Fault): string {
+  const [kind, line] = about.split(' ');
+  return code === 'BAD_UPLOAD' && kind === 'ENCODING' ? `Line ${line} is not UTF-8.` : meaning;
 }
 
 function causeOf({ code, about, needs }: Fault, below: readonly string[]): string {
@@ -33,5 +41,7 @@ function causeOf({ code, about, needs }: Fault, below: readonly string[]): strin
  * @param below the paths to which the user's writes are limited
  */
 export function refusalOf(fault: Fault, below: readonly string[] = []): StartError {
-  return new StartError(printable(`${fault.meaning}${causeOf(fault, below)} ${nextStepOf(fault)}`.trimEnd()));
+  return new StartError(
+    printable(`${meaningOf(fault)}${causeOf(fault, below)} ${nextStepOf(fault)}`.trimEnd()),
+  );
 }

@@ -56,6 +56,7 @@ export async function exportTree(job: Job<'export'>, context: ReadJobContext): P
         } else {
           writer.node(node.path, node.data, fieldsOf(node, node.acl, context));
           job.add('nodes');
+          if (node.stat.dataLength > 0 && context.isSecret?.(node.path)) job.add('secrets');
         }
         job.add('bytes', node.stat.dataLength);
         if (writer.isFull) await flush();

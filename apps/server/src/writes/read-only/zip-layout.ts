@@ -81,6 +81,7 @@ export class ZipLayout {
       return null;
     }
     this.#job.add('nodes');
+    if (data?.length && this.#context.isSecret?.(path)) this.#job.add('secrets');
     this.#job.add('bytes', data?.length ?? 0);
     if (acl?.some(isOpenEntry) !== true) {
       this.#job.endsPartly();

@@ -104,13 +104,23 @@ it.each(['zip', 'jsonl'])(
   'keeps secrets in a .%s file, and rejects unmasking them in a dry run',
   async (type) => {
     const to = join(scratch, `app.${type}`);
-    expect(await exportTree({ ...terminal('admin'), path: '/app', to })).toMatchObject({ omitted: [] });
+    expect(await exportTree({ ...terminal('admin'), path: '/app', to })).toMatchObject({
+      omitted: [],
+      notes: [expect.stringMatching(`known secrets .* clear text: ${Object.keys(SECRETS).length}.$`)],
+    });
     for (const mode of ['preview', 'write'] as const)
       expect(await imported(terminal('editor'), to, { target: '/copy', mode })).toMatch(
-        /^rejected[\s\S]*vivarium\.yaml/,
+        /^rejected[\s\S]*vivarium\.yaml.*--connect-config/,
       );
   },
 );
+
+it('names the flag for a file that is not UTF-8', async () => {
+  const source = join(scratch, 'latin.properties');
+  writeFileSync(source, 'name=café\n', 'latin1');
+  const output = await imported(terminal('admin'), source, { mode: 'preview' }).catch(String);
+  expect(output).toContain('Line 1 is not UTF-8. Save the file as UTF-8, or specify its --encoding.');
+});
 
 it.each(['preview', 'write'] as const)('names the path limit of a role in mode %s', async (mode) => {
   const output = await imported(terminal('shop'), files('shop', { 'shop/rps': '1' }), { mode });

@@ -42,6 +42,7 @@ export const en = {
   'count.nodes': 'znodes',
   'count.hashless': 'without password hashes, so they cannot be imported with their ACL',
   'count.missed': 'not exported',
+  'count.secrets': 'with a masked value or known secret',
   'count.withoutAcl': 'without their ACL',
   'count.withoutKind': 'no longer marked as container or TTL',
   'count.badFileName': 'with a name that some systems cannot extract',
