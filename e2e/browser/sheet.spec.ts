@@ -97,7 +97,7 @@ test('a row shows another client’s change before Save, and pasted lines contin
   await other.sync('/');
   expect((await other.exists('/app/level'))?.version).toBe(1);
   expect((await other.exists('/app/pool'))?.version).toBe(0);
-  await press(page, '1 is in app');
+  await press(page, '2 are in app');
   await expect(cellOf(page, 'level')).toHaveText('WARN → DEBUG');
   await inBothStyles(page, async (style) => {
     if (style === 'Chinese, light') await page.setViewportSize(PHONE);
