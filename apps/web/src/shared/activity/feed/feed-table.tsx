@@ -30,7 +30,7 @@ interface FeedTableProps extends Omit<TableProps<ChangeRow>, 'label' | 'columns'
   readonly linkTo: (row: ChangeRow) => LinkProps;
   /** Opens the tree as it was just before a row. */
   readonly onTree?: (row: ChangeRow) => void;
-  /** Without it, as in a pane of another page, the rows show neither Undo nor the changed values. */
+  /** Without it, as in a pane of another page, the rows have no column for Undo and the origin, and no changed values. */
   readonly onUndo?: (id: string) => void;
   readonly label?: string;
 }
@@ -68,6 +68,7 @@ export function FeedTable({ showsOperations, linkTo, onTree, onUndo, label, ...p
   const sentence = (row: ChangeRow) => {
     const { entry, job, record } = row;
     const line = entry && feedLine(entry, texts);
+    const from = origin(row);
     return (
       <div className={entryCss.event}>
         {entry ? <RowIcon entry={entry} /> : <ActionIcon row={row} />}
@@ -78,11 +79,14 @@ export function FeedTable({ showsOperations, linkTo, onTree, onUndo, label, ...p
           </Link>
           {line?.detail && !isNarrow ? <span className="soft"> · {line.detail}</span> : null}
           {record && withValues.has(row) ? <InlineChange record={record} /> : null}
+          {onUndo === undefined && from ? <span className="soft"> · {from}</span> : null}
         </span>
-        <span className={`soft ${css.origin}`}>
-          {isNarrow || onUndo === undefined ? null : <RowUndo row={row} onUndo={onUndo} />}
-          {origin(row)}
-        </span>
+        {onUndo === undefined ? null : (
+          <span className={`soft ${css.origin}`}>
+            {isNarrow ? null : <RowUndo row={row} onUndo={onUndo} />}
+            {from}
+          </span>
+        )}
       </div>
     );
   };
