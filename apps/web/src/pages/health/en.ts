@@ -120,7 +120,6 @@ export const en = {
   resolved: 'Resolved today',
   'resolved.time': 'Resolved at',
   'resolved.problem': 'Problem',
-  'resolved.duration': 'Duration',
   'resolved.since': ({ time }) => `since ${time}`,
 } satisfies Catalogue;
 

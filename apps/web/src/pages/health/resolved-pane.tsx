@@ -1,5 +1,5 @@
 import type { ResolvedProblems } from '@vivarium/contract';
-import { useShortText, useSpanText } from '../../shared/health/finding-parts.tsx';
+import { useShortText } from '../../shared/health/finding-parts.tsx';
 import { formatTime } from '../../shared/i18n/format.ts';
 import { useClockValue } from '../../shared/stores/clock.ts';
 import { Pane } from '../../shared/ui/pane.tsx';
@@ -12,7 +12,6 @@ const timeText = (ms: number): string => formatTime(ms, 'minutes');
 export function ResolvedPane({ fromMs, problems }: ResolvedProblems) {
   const t = useHealthTexts();
   const local = useShortText();
-  const spanText = useSpanText();
   const midnightMs = useClockValue((nowMs) => new Date(nowMs).setHours(0, 0, 0, 0));
   const today = problems.filter(({ endedMs }) => endedMs >= midnightMs);
   if (today.length === 0) return null;
@@ -27,11 +26,6 @@ export function ResolvedPane({ fromMs, problems }: ResolvedProblems) {
         rowKey={({ id, endedMs }) => `${id} ${endedMs}`}
         columns={[
           { head: t('resolved.problem'), fit: 'wrap', cell: ({ text }) => local(text) },
-          {
-            head: t('resolved.duration'),
-            variant: 'number',
-            cell: ({ sinceMs, endedMs }) => spanText(endedMs - sinceMs),
-          },
           { head: t('resolved.time'), variant: 'number', cell: ({ endedMs }) => timeText(endedMs) },
         ]}
       />

@@ -117,6 +117,5 @@ export const zh: Record<keyof typeof en, Message> = {
   resolved: '今天已恢复',
   'resolved.time': '恢复时间',
   'resolved.problem': '问题',
-  'resolved.duration': '持续时间',
   'resolved.since': ({ time }) => `自 ${time} 起`,
 };
