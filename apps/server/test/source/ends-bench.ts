@@ -14,7 +14,7 @@ interface Setting {
   readonly wallMs?: () => number;
   readonly mntr?: () => unknown;
   readonly own?: bigint;
-  readonly stored?: SessionRecords;
+  readonly stored?: SessionRecords | undefined;
 }
 
 /** Returns a record of session ends, and functions that play its data sources. `held` has the ephemerals by session. */

@@ -28,6 +28,11 @@ export interface SessionEnd {
   readonly evidence: readonly SessionEvidence[];
   /** Whether a Vivarium had opened them. */
   readonly isOwn: boolean;
+  /**
+   * Set if Vivarium has lost this session of its own, which a leader may count as expired; null if it never learned the
+   * id. Such a record has no `clients`, because the lists can give the same session another record.
+   */
+  readonly lostId?: string | null;
   /** Each session ended between these times. */
   readonly fromMs: number;
   readonly atMs: number;

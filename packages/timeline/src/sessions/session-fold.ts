@@ -155,6 +155,13 @@ export class SessionFold {
       this.#waiting.set(session, { ...known, how: 'expired', evidence: [...known.evidence, 'log'] });
   }
 
+  /** Takes a session that Vivarium has lost, and that no list may ever have had. */
+  readLost(session: bigint | null, atMs: number): void {
+    const lostId = session === null ? null : `0x${session.toString(16)}`;
+    const facts = { how: 'unknown', evidence: [], isOwn: true, lostId, fromMs: atMs, atMs } as const;
+    this.#put({ id: this.#nextId(), revision: 1, ...facts, count: 1, clients: [] });
+  }
+
   /** Puts what was read since the last step into records. Returns those that are new or corrected. */
   step(nowMs: number): SessionRecords {
     for (const [id, sessions] of this.#misplaced) {

@@ -65,14 +65,15 @@ export const sessionEnds: Collector<ExpirySigns> = {
             event.kind === 'session-expired' && event.session ? BigInt(event.session) : [],
           ),
         );
+        record.readLost(source.writer.clients.own.sessions.expired);
         const { records } = record;
         const isRecent = ({ atMs }: { readonly atMs: number }): boolean => nowMs - atMs < ENDS_RETENTION_MS;
         const ends = records.ends.filter((end) => isRecent(end) && end.how !== 'closed');
         // A count must not outlast the records of its sessions, or they would be reported again without their names.
         const counts = records.expiries.filter(({ fromMs }) => isRecent({ atMs: fromMs }));
         // The leader's count of a session that Vivarium has lost can come a timeout later.
-        const lost = source.writer.clients.own.sessions.expired.filter(({ atMs }) =>
-          isRecent({ atMs: atMs + ENDS_RETENTION_MS / 5 }),
+        const lost = records.ends.filter(
+          ({ lostId, atMs }) => lostId !== undefined && isRecent({ atMs: atMs + ENDS_RETENTION_MS / 5 }),
         );
         const isObserved =
           (listed().value?.expiriesAtMs ?? null) !== null ||
@@ -95,7 +96,7 @@ export const sessionEnds: Collector<ExpirySigns> = {
           expired: others.filter(({ how }) => how === 'expired').flatMap(factsOf),
           unknown: others.filter(({ how }) => how === 'unknown').flatMap(factsOf),
           counts,
-          own: counted + lost.filter(({ id }) => id === null || !own.includes(id)).length,
+          own: counted + lost.filter(({ lostId }) => !lostId || !own.includes(BigInt(lostId))).length,
         };
         last = { records, key, value };
         return { value };

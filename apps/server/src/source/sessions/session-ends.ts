@@ -4,7 +4,7 @@ import { OpCode } from '@vivarium/jute';
 import { parseMntr, readNumber, type TxnListener } from '@vivarium/observe';
 import { isNearExpiry, SessionFold, type SessionRecords, SLOW_REPLY_MS } from '@vivarium/timeline';
 import { putNewest } from '../../base/put-newest.ts';
-import { isOwnTimeout } from '../connection/own-sessions.ts';
+import { type ExpiredSession, isOwnTimeout } from '../connection/own-sessions.ts';
 import type { MemberReplies, MemberReply } from '../four-letter/ask-members.ts';
 import type { ConnectionLine } from '../four-letter/parse-cons.ts';
 import type { Dump } from '../four-letter/parse-dump.ts';
@@ -54,6 +54,7 @@ export class SessionEnds {
   readonly #timeouts = new Map<bigint, number>();
   readonly #silent = new Map<bigint, SilentSession>();
   readonly #countedAnswers = new WeakSet<object>();
+  readonly #recordedLosses = new WeakSet<ExpiredSession>();
   #records: SessionRecords;
   #tappedSinceMs: number | null = null;
 
@@ -101,6 +102,15 @@ export class SessionEnds {
   /** Takes the sessions that the members' logs name as expired. */
   readLoggedExpiries(sessions: readonly bigint[]): void {
     for (const session of sessions) this.#fold.readLoggedExpiry(session);
+  }
+
+  /** Takes the sessions that this process has lost, so that later runs can also take them out of a leader's count. */
+  readLost(sessions: readonly ExpiredSession[]): void {
+    for (const lost of sessions.filter((each) => !this.#recordedLosses.has(each))) {
+      this.#recordedLosses.add(lost);
+      this.#fold.readLost(lost.id, lost.atMs);
+      this.#records = this.#fold.records;
+    }
   }
 
   /** Returns null if the session lives, or no data source showed how it ended. */

@@ -1,5 +1,6 @@
 import type { Finding } from '@vivarium/contract';
 import { OpCode } from '@vivarium/jute';
+import type { SessionRecords } from '@vivarium/timeline';
 import { collectorsOf } from '../../../src/health/engine/checks.ts';
 import type { CollectorDeps } from '../../../src/health/engine/collector.ts';
 import { FactStore } from '../../../src/health/engine/fact-store.ts';
@@ -58,6 +59,8 @@ export interface Setting {
   readonly error?: number;
   /** Whether the tap reports each session that is no longer listed as expired. */
   readonly isTapped?: boolean;
+  /** The records of an earlier run. */
+  readonly stored?: SessionRecords;
   /** Whether these writes are multis. */
   readonly isMulti?: boolean;
   /** Returns the clients that only one extra answer to `cons` lists. */
@@ -106,7 +109,12 @@ export async function watch(
   let answers = answersAt(0, at(0), counters);
   const told = async (list: unknown) => ({ replies: [{ member: 1, list, atMs: nowMs }], blind: [] });
   const held: Record<string, readonly string[]> = {};
-  const ends = endsBench(held, { wallMs: () => nowMs, mntr: () => answers.mntr, own: BigInt(OWN) });
+  const ends = endsBench(held, {
+    wallMs: () => nowMs,
+    mntr: () => answers.mntr,
+    own: BigInt(OWN),
+    stored: setting.stored,
+  });
   const refused = async () => ({ replies: [], blind: [{ member: 1, line: 'cons' }] });
   const view = statusOf([member(1, { connections: 69, version: '3.9.6' })]);
   const buckets = [{ txns: setting.writesPerSecond ?? 0, spanMs: 1_000 }];
@@ -204,6 +212,7 @@ export async function watch(
     gaps,
     silent: [...silent],
     lastIds,
+    records: ends.ends.records,
     ids: findings.map(({ level, id }) => `${level} ${id}`),
   };
 }

@@ -39,6 +39,13 @@ describe('a session that ends', () => {
     expect((await watch(moment, { seconds: 75 })).lastIds).toEqual(['session-expired']);
   });
 
+  it('is not counted after a restart if we had lost it before any list had it', async () => {
+    const moment = (second: number) => ({ metrics: { stale_sessions_expired: second < 6 ? 0 : 3 } });
+    const before = await watch(moment, { lost: 1 });
+    const after = await watch(() => ({}), { stored: before.records });
+    expect([before, after].map(({ findings }) => findings.map(({ value }) => value))).toEqual([[2], [2]]);
+  });
+
   it.each([1, 2, 5])(
     'is not blamed on a closed session because %i others expire just after it',
     async (crashed) => {
