@@ -111,6 +111,15 @@ describe('the lane of writes', () => {
     ]);
   });
 
+  it('is unknown if one follower is seen to stop before another is seen to serve, and the leader stays', () => {
+    const between = (...rows: Name[][]) =>
+      stateAt(live(['leader', 'down', 'follower'], ...rows, ['leader', 'follower', 'down']).writes, 1_500);
+    for (const joining of ['down', 'notServing', 'syncing'] as const)
+      expect(between(['leader', joining, 'down'])).toBe('unknown');
+    expect(between(['leader', 'down', 'down'], ['looking', 'down', 'down'])).toBe('blocked');
+    expect(between(['leader', 'paused', 'down'])).toBe('blocked');
+  });
+
   it('resumes when the outage ends, also if it began before the election', () => {
     expect(recorded([LED], { gapSinceMs: 47_000, gapMs: 3_400 }).writes.slice(1)).toEqual([
       { tMs: -3_000, state: 'blocked' },

@@ -33,9 +33,32 @@ export function liveLanes(
         ...replacementOf(seat, seats),
       ],
     }));
-  const writes = records.reduce(withMeasured, possibleWrites(lanesBy(countedState), seats));
+  const counted = lanesBy(countedState);
+  const writes = records.reduce(withMeasured, withoutUnproven(possibleWrites(counted, seats), counted));
   const { members } = withLeaderEnds({ members: lanesBy(drawnState), writes }, records);
   return { members: withMissedElections(members), writes };
+}
+
+/**
+ * The times of changes are estimates, so one follower can seem to stop before another serves. A leader that has kept its
+ * role may have had a quorum all along. Only a pause, which is not polled, stops writes without its noticing.
+ */
+function withoutUnproven(
+  writes: readonly LaneChange<WriteState>[],
+  lanes: readonly MemberLane[],
+): LaneChange<WriteState>[] {
+  return withoutRepeats(
+    writes.map((change, at): LaneChange<WriteState> => {
+      const next = writes[at + 1];
+      if (change.state !== 'blocked' || next?.state !== 'writable') return change;
+      const during = lanes.map(({ changes }) => [
+        stateAt(changes, change.tMs),
+        ...changes.filter(({ tMs }) => tMs > change.tMs && tMs <= next.tMs).map(({ state }) => state),
+      ]);
+      const isLed = during.some((states) => states.every((state) => state === 'leader'));
+      return isLed && !during.flat().includes('paused') ? { ...change, state: 'unknown' } : change;
+    }),
+  );
 }
 
 /** A former leader keeps its mode until it answers or fails to, and must not be drawn beside its successor meanwhile. */
