@@ -12,7 +12,7 @@ export const memberState = Type.Enum([
   'unknown',
 ]);
 
-/** Why a member is in its state. packages/timeline/README.md explains each. */
+/** Why a member is in its state. packages/timeline/src/judgement/transitions.ts decides between them. */
 export const stateReason = Type.Enum([
   'answers',
   'leaderLost',

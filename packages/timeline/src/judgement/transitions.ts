@@ -54,7 +54,7 @@ const followsLostLeader: Test = ({ id }, { view }) =>
 const down = (reason: (Judgement & { state: 'down' })['reason']): Judgement => ({ state: 'down', reason });
 const NEEDED: Judgement = { state: 'unreachable', reason: 'neededByOthers' };
 
-/** The first row that applies gives a member's next state. packages/timeline/README.md has the same table in words. */
+/** The first row that applies gives a member's next state. */
 const TRANSITIONS: readonly Transition[] = [
   // The member, or the process that runs it, has reported the cause.
   { when: ({ thread }) => thread === 'killed', to: down('killed') },
