@@ -1,4 +1,4 @@
-# Works as a replacement for the official image "zookeeper", and serves the page: docs/guide/operations.md.
+# Works as a replacement for the official image "zookeeper", and serves the page: docs/guide/server.md.
 # docker buildx build --platform linux/amd64,linux/arm64 -f apps/server/Dockerfile -t vivarium .
 FROM node:24-slim AS build
 WORKDIR /source

@@ -19,7 +19,7 @@ admin:
   # The name of an existing Secret whose key `password` has at least 10 characters. Required unless `env` sets a login.
   passwordSecret: ""
 
-# Further variables, as in a container's `env`. Every key of vivarium.yaml has one: docs/reference/variables.md.
+# Further variables, as in a container's `env`. Every key of vivarium.yaml has one: docs/reference/team-reference.md.
 env: []
 # Names of existing Secrets with logins or certificates. Each is mounted as /secrets/NAME.
 secrets: []

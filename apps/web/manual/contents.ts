@@ -8,40 +8,33 @@ export interface Chapter {
 
 /** The source of the manual's navigation and of the tables of contents in docs/README.md and docs/zh/README.md. */
 const CHAPTERS = [
-  {
-    en: 'Get started',
-    zh: '上手',
-    topics: ['first-steps', 'install', 'running', 'troubleshooting', 'changelog', 'glossary'],
-  },
-  {
-    en: 'Connect',
-    zh: '连接',
-    topics: ['connecting', 'kerberos', 'probe-and-tap', 'tree-index', 'compatibility'],
-  },
+  { en: 'Get started', zh: '上手', topics: ['first-steps', 'install', 'running'] },
+  { en: 'Connect', zh: '连接', topics: ['connecting', 'kerberos', 'load', 'compatibility'] },
   {
     en: 'Work with znodes',
     zh: '操作 znode',
-    topics: ['tree', 'values', 'bulk-writes', 'import', 'dashboard'],
+    topics: ['tree', 'values', 'bulk-writes', 'import', 'safe-mode'],
   },
-  { en: 'Watch the ensemble', zh: '观察集群', topics: ['modes', 'failovers', 'pages', 'history'] },
+  { en: 'Watch the ensemble', zh: '观察集群', topics: ['modes', 'failovers', 'clients', 'history'] },
   {
     en: 'Find and fix problems',
     zh: '发现并解决问题',
-    topics: ['health', 'applications', 'alerts', 'fixes', 'data-folders'],
+    topics: ['health', 'applications', 'alerts', 'troubleshooting', 'recovery', 'data-folders'],
   },
   { en: 'Protect your data', zh: '保护数据', topics: ['backups', 'restore', 'migration'] },
-  { en: 'Share the dashboard', zh: '团队共用', topics: ['team', 'variables', 'kubernetes', 'security'] },
+  { en: 'Share the dashboard', zh: '团队共用', topics: ['team', 'kubernetes', 'security'] },
   {
     en: 'Automate',
     zh: '自动化',
-    topics: ['deploying', 'scripts', 'http-api', 'error-codes', 'json-output', 'metrics', 'stability'],
+    topics: ['deploying', 'scripts', 'http-api', 'error-codes', 'json-output', 'metrics', 'library'],
   },
+  { en: 'Upgrade', zh: '升级', topics: ['changelog', 'stability'] },
   {
     en: 'Reference',
     zh: '查阅',
     topics: [
+      'glossary',
       'commands',
-      'limits',
       'configuration',
       'team-reference',
       'health-rules',
@@ -56,9 +49,8 @@ const CHAPTERS = [
   {
     en: 'Vivarium’s ZooKeeper server',
     zh: 'Vivarium 的服务端',
-    topics: ['server', 'operations', 'zoo-cfg', 'server-reference'],
+    topics: ['server', 'zoo-cfg', 'server-reference'],
   },
-  { en: 'Node.js library', zh: 'Node.js 客户端库', topics: ['library', 'library-reference'] },
 ];
 
 /** These pages keep their addresses in the product, but its navigation and search omit them. */

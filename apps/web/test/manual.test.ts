@@ -48,7 +48,7 @@ it('lists every page in the table of contents', () => {
 
 it('leaves the development pages out of the navigation and the search', () => {
   for (const name of ['glossary.html', 'search.en.json']) {
-    expect(files.get(name)).toContain('tree-index.html');
+    expect(files.get(name)).toContain('load.html');
     expect(files.get(name)).not.toContain('contributing.html');
   }
 });

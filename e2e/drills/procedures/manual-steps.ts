@@ -26,7 +26,7 @@ interface Occasion {
 export type Step = (number: number, occasion?: Occasion) => Promise<string>;
 
 /** Returns a function that runs the commands of a step as the manual prints them, and resolves to the last output. */
-export function stepsOf(scene: Scene, title: string, count: number, page = 'fixes.md'): Step {
+export function stepsOf(scene: Scene, title: string, count: number, page = 'recovery.md'): Step {
   const steps =
     readFileSync(new URL(page, GUIDE), 'utf8')
       .split(/^## /m)

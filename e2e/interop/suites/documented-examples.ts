@@ -132,7 +132,7 @@ async function tryBackup(): Promise<void> {
     await shell(cwd, example('../apps/cli/README.md', 'tar -xzf'), here);
     await shell(cwd, start, here);
     await expectChildren(port, 'kept zookeeper');
-    expect(await shell(cwd, example('guide/operations.md', 'zkServer.sh restart'), here), 'Mode: standalone');
+    expect(await shell(cwd, example('guide/server.md', 'zkServer.sh restart'), here), 'Mode: standalone');
   } finally {
     await shell(cwd, 'zkServer.sh stop /etc/zookeeper/conf/zoo.cfg', here);
   }
@@ -173,7 +173,7 @@ async function tryAdminServer(): Promise<void> {
       name.startsWith('before-restore-'),
     );
     if (replaced === undefined) throw new Error('restore did not keep the replaced files');
-    await shell(cwd, example('guide/operations.md', 'before-restore-1a'), {
+    await shell(cwd, example('guide/server.md', 'before-restore-1a'), {
       ...here,
       'before-restore-1a': replaced,
     });

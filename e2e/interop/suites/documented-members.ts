@@ -51,7 +51,7 @@ export async function tryMoveFromApache(): Promise<void> {
   const cwd = freshDirectory('move-example');
   const { configPath, port } = await writeConfig(cwd);
   const apache = copyOfApacheScript(cwd);
-  const move = localised(example('guide/operations.md', '/usr/share/zookeeper'), {
+  const move = localised(example('guide/server.md', '/usr/share/zookeeper'), {
     '/usr/share/zookeeper/bin/zkServer.sh': apache,
     '/opt/vivarium/apps/cli/bin/zkServer.sh': vivariumScript,
     [CONFIG]: configPath,
@@ -107,10 +107,7 @@ function typeIntoCli(ensemble: Ensemble, session: string): Promise<string> {
 
 async function tryHandOver(ensemble: Ensemble): Promise<void> {
   const before = await ensemble.untilLed();
-  expect(
-    await typeIntoCli(ensemble, example('guide/operations.md', 'handover')),
-    'Leadership was transferred',
-  );
+  expect(await typeIntoCli(ensemble, example('guide/server.md', 'handover')), 'Leadership was transferred');
   await untilMode(before.server.port, 'follower');
 }
 

@@ -11,7 +11,7 @@ import { example, examples, localised, untilPrinted } from './documented-shell.t
 import { command } from './packed.ts';
 
 const modules = fileURLToPath(new URL('../../../node_modules', import.meta.url));
-const PAGE = 'guide/library.md';
+const PAGE = 'reference/library.md';
 const STRICT = ['--strict', '--target', 'es2022', '--types', 'node'];
 
 /** A TypeScript module that uses both entry points, for compiling to CommonJS. */

@@ -52,7 +52,7 @@ describe('the manual', () => {
     expect(images.reduce((bytes, image) => bytes + statSync(join(root, image)).size, 0)).toBeLessThan(3e6);
   });
 
-  it.each(['first-steps', 'install', 'health', 'fixes'])(
+  it.each(['first-steps', 'install', 'health', 'recovery'])(
     'has the same commands in the English and the Chinese %s.md',
     (name) => {
       const commands = (page: string) => text(page).match(/^ *```[\s\S]*?^ *```/gm);

@@ -13,7 +13,7 @@ A minimal file:
     - name: prod
       connect: zk1:2181,zk2:2181,zk3:2181
 
-Without --config, settings come from environment variables (docs/reference/variables.md). A minimal set:
+Without --config, settings come from environment variables (docs/reference/team-reference.md). A minimal set:
 
   VIVARIUM_ENSEMBLES_0_NAME=prod
   VIVARIUM_ENSEMBLES_0_CONNECT=zk1:2181,zk2:2181,zk3:2181

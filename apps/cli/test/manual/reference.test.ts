@@ -105,7 +105,7 @@ it('lists the commands in docs/reference/commands.md; renew it with --update', a
       const further = FURTHER_OPTIONS[name];
       return `\n## vivarium ${name}\n${block(help)}${further ? `\nFurther details:\n${block(further)}` : ''}`;
     }),
-    '\n## Environment variables\n\nA secret in a YAML file can also name any variable, as `{ env: NAME }`. [A team server](variables.md) has variables of its own.\n',
+    '\n## Environment variables\n\nA secret in a YAML file can also name any variable, as `{ env: NAME }`. [A team server](team-reference.md#environment-variables) has variables of its own.\n',
     table(
       ['Variable', 'Default', 'Meaning'],
       VARIABLES.map(([name, ...cells]) => [`\`${name}\``, ...cells]),

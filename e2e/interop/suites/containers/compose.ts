@@ -6,7 +6,7 @@ import { example } from '../documented-shell.ts';
 import { type Engine, HEALTH } from './engine.ts';
 import { checkMainUses, type Members, open, signIn, untilModes } from './main-uses.ts';
 
-const PAGE = 'guide/operations.md';
+const PAGE = 'guide/server.md';
 const LOGS = 'docker compose logs dashboard';
 /** Names Docker's default timeout, without which Podman's API kills at once. */
 const STOP = 'docker compose stop -t 10';

@@ -24,7 +24,10 @@ export async function checkDockerRun(report: SuiteReport, engine: Engine, browse
     });
   });
   await report.check('docker run: a team server admits its first account on the published port', async () => {
-    const line = example('reference/variables.md', 'docker run').replace('IMAGE', '--network zk vivarium');
+    const line = example('reference/team-reference.md', 'docker run').replace(
+      'IMAGE',
+      '--network zk vivarium',
+    );
     await start(`PASSWORD=${PASSWORD} ${line}`);
     await engine.untilPasses('docker healthcheck run page');
     expect(await engine.shell(`${LOGS} 2>&1`)).toContain('http://localhost:8180');

@@ -26,7 +26,7 @@ A team server can also serve them on an [unauthenticated port](../guide/team.md#
 - Metrics ending in \`_total\` are counters, which reset when the dashboard starts. The others are gauges.
 - Metrics ending in \`_ms\` are in milliseconds. Prometheus accepts them, but \`promtool check metrics\` flags that unit and exits with code 3.
 - Select a member by the \`name\` label, because the \`member\` label can change. \`member\` starts as the position in the connect string, and
-  becomes the server ID when Vivarium discovers more members, follows a dynamic configuration, or starts the [probe or the tap](../guide/probe-and-tap.md).
+  becomes the server ID when Vivarium discovers more members, follows a dynamic configuration, or starts the [probe or the tap](../guide/load.md#probe-and-tap).
 `;
 
 /** What the manual adds to a metric's own description. */
