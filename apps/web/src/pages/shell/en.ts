@@ -4,8 +4,7 @@ import { createTexts, type TranslateArea } from '../../shared/i18n/texts.ts';
 /** Texts of the zkCli page. Commands and their output are the same in every language. */
 export const en = {
   title: 'Shell',
-  caption:
-    'Run zkCli.sh commands in this page’s own session, or four-letter commands such as mntr | grep watch.',
+  caption: 'Run zkCli.sh or four-letter commands, such as mntr | grep watch. This page uses its own session.',
   badPipeline:
     'A four-letter command can only be piped to grep, with -i, -v, or -E and one valid pattern. Example: mntr | grep -i watch',
   log: 'Commands and output',

@@ -43,7 +43,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'event.writes': ({ n }) => `${formatInteger(n)} 次写入`,
   'none.important': ({ time }) => `自 ${time} 以来没有重要事件。`,
   'none.any': ({ time }) => `自 ${time} 以来，这里没有观测到变更。`,
-  'none.open': '这里没有观测到变更。目前只 watch 在节点树中打开的 znode。',
+  'none.open': '未发现变更。当前仅监听节点树中已打开的 znode。',
   'none.unwatched': 'Vivarium 目前没有 watch 整棵节点树。',
   gap: ({ span }) => `有 ${span}可能漏掉了变更`,
   within: ({ span }) => `${span}内`,

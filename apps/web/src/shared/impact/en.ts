@@ -9,7 +9,7 @@ export const en = {
   'failed.why': 'Vivarium will assume that it is in use.',
   below: ({ name, root }) => `This includes ${name} at ${root}.`,
   more: ({ n, names }) =>
-    `This has ${plural(n, 'more effect', 'more effects')} on applications${names ? `: ${names}` : ''}.`,
+    `${plural(n, 'more application warning', 'more application warnings')}${names ? `: ${names}` : ''}.`,
   safe: 'This change is safe.',
   ifDeleted: ({ effect }) => `If you delete it: ${effect}`,
   ifChanged: ({ effect }) => `If you change it: ${effect}`,

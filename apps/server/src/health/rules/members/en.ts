@@ -280,7 +280,7 @@ export const en = {
   slowRequests: {
     title: 'Request latency',
     found: (name: string, ms: number, limit: number): FindingText => ({
-      text: `Requests to ${name} are slow: an estimated ${count(ms)} ms each`,
+      text: `High request latency on ${name} (about ${count(ms)} ms)`,
       evidence: `Requests were queued in most polls; the latency limit is ${count(limit)} ms. The member’s fsync time is unknown.`,
       source: 'srvr (latency, outstanding)',
       consequence: 'Its clients are delayed, and their sessions may expire.',

@@ -121,7 +121,7 @@ export const en = {
       owner: OwningApplication | null;
       perSecond: number | null;
     }): FindingText => ({
-      text: `${v.path} has ${count(v.children)} children${v.isWaste ? ', and many are left over from locks' : v.perSecond === null ? '' : ', and their number keeps growing'}`,
+      text: `${v.path} has ${count(v.children)} children${v.isWaste ? ', and many are left over from locks' : v.perSecond === null ? '' : ' and is still growing'}`,
       evidence: [
         v.sampled === 0
           ? 'They were not listed.'

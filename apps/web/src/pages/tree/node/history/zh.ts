@@ -6,8 +6,7 @@ export const zh: Record<keyof typeof en, Message> = {
   noTap: '开启 tap 后才会逐条列出其他客户端的写入。',
   'noTap@files': '这些文件中没有事务日志，无法得知更早的版本。',
   from: ({ zxid }) => `从 zxid ${zxid} 起记录了所有客户端的写入。`,
-  others: ({ what }) =>
-    `有人${what}：可能是其他客户端，也可能是 Vivarium 中没有撤销记录的操作（如超大任务）。`,
+  others: ({ what }) => `其他客户端或未留下撤销记录的 Vivarium 操作（如超大任务）${what}。`,
   'others.created': '创建了此节点',
   'others.deleted': '删除了此节点',
   'others.recreated': '删除并重建了此节点',
