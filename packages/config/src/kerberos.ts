@@ -30,7 +30,9 @@ const FIELDS = {
   ),
   serviceName: text('Replaces zookeeper in the default server principal.'),
   serverRealm: text('Server realm, if the principal has none.'),
-  canonicalizeHostname: flag('Set to false to use the host in connect without reverse DNS.'),
+  canonicalizeHostname: flag('Set to false to use the host in connect without reverse DNS.').withSchema({
+    default: true,
+  }),
   krb5Conf: filePath('Replaces /etc/krb5.conf.'),
 };
 
