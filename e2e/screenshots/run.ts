@@ -7,7 +7,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { Browser, Page } from '@playwright/test';
 import { ZooKeeper } from '@vivarium/client';
 import { branchAt } from '../browser/overlaps.ts';
-import { LAPTOP } from '../browser/page-checks.ts';
+import { LAPTOP, prefer } from '../browser/page-checks.ts';
 import { startChromium } from '../harness/chromium.ts';
 import { Vivarium } from '../harness/vivarium-up.ts';
 import { takeOnApache } from './apache.ts';
@@ -44,15 +44,27 @@ async function newPage(browser: Browser, vivarium: Vivarium, locale: string): Pr
   return page;
 }
 
-/** Waits until the page's heading has this text, and saves the window. Playwright itself cannot write WebP. */
-async function capture(page: Page, name: string, heading: RegExp = /./): Promise<void> {
-  await page.locator('main h1').filter({ hasText: heading }).waitFor({ state: 'attached' });
+/** These pictures also appear in the Chinese README, so they are taken in both languages. */
+const TRANSLATED = new Set(['rolling-restart', 'tree', 'health']);
+
+/** Saves the window once it has settled. Playwright itself cannot write WebP. */
+async function saveWindow(page: Page, name: string): Promise<void> {
   await page.mouse.move(0, 0);
   await delay(SETTLE_MS);
   const devTools = await page.context().newCDPSession(page);
   const { data } = await devTools.send('Page.captureScreenshot', { format: 'webp', quality: 85 });
   writeFileSync(new URL(`../../docs/images/${name}.webp`, import.meta.url), Buffer.from(data, 'base64'));
   process.stdout.write(`docs/images/${name}.webp\n`);
+}
+
+/** Waits until the page's heading has this text, and saves the window. */
+async function capture(page: Page, name: string, heading: RegExp = /./): Promise<void> {
+  await page.locator('main h1').filter({ hasText: heading }).waitFor({ state: 'attached' });
+  await saveWindow(page, name);
+  if (!TRANSLATED.has(name)) return;
+  await prefer(page, '简体中文');
+  await saveWindow(page, `${name}.zh`);
+  await prefer(page, 'English');
 }
 
 async function storm(client: ZooKeeper, signal: AbortSignal): Promise<void> {
