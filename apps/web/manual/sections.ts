@@ -27,6 +27,6 @@ export const SECTIONS: Readonly<Record<ManualTopic, { readonly en: string; reado
   failover: { en: 'guide/failovers.md', zh: 'zh/failovers.md' },
   health: { en: 'guide/health.md#what-healthy-means', zh: 'zh/health.md#状态良好的含义' },
   jobs: { en: 'guide/safe-mode.md#jobs', zh: 'zh/safe-mode.md#任务' },
-  metrics: { en: 'guide/history.md#metrics' },
+  metrics: { en: 'guide/history.md#metrics', zh: 'zh/history.md#指标' },
   recipes: { en: 'guide/clients.md#recipes', zh: 'zh/clients.md#应用场景' },
 };

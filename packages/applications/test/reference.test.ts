@@ -28,10 +28,8 @@ const SIGNS: Readonly<Record<string, string>> = {
 
 const INTRO = `# Application reference
 
-This page says how Vivarium recognizes each [application](../guide/applications.md), and which of its znodes hold known secrets. It is generated from the code.
+This page says how Vivarium recognizes each [application](../guide/applications.md), and which of its znodes hold the secrets that \`maskSecrets\` hides. It is generated from the code.
 In a path, \`*\` stands for any characters, and \`**\` for any number of levels.
-
-To learn what a znode means, select it in **Tree**. Before you delete or change one, the confirmation dialog shows how the application would be affected.
 `;
 
 function sectionOf(application: Application): string {
@@ -40,7 +38,7 @@ function sectionOf(application: Application): string {
 ## ${productOf(application).en}
 
 Vivarium recognizes it by a znode that has ${SIGNS[application.kind]}.
-${secrets === '' ? '' : `These paths hold secrets, which \`maskSecrets\` hides: ${secrets}.\n`}`;
+${secrets === '' ? '' : `These paths hold secrets: ${secrets}.\n`}`;
 }
 
 it('says how each application is recognised', () => {
