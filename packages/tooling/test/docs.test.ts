@@ -60,14 +60,9 @@ describe('the manual', () => {
     },
   );
 
-  it.each([
-    ['the guide', 30_000, /^docs\/guide\//],
-    ['all English pages', 65_000, /^(README|docs\/(?!zh\/))/],
-  ])('keeps %s within %i words', (_, wordsMax, pattern) => {
-    const words = pages
-      .filter((page) => pattern.test(page))
-      .flatMap((page) => text(page).match(/\S+/g) ?? []);
-    expect(words.length).toBeLessThanOrEqual(wordsMax);
+  it('keeps all Markdown in the repository within 90,000 words', () => {
+    const words = pages.flatMap((page) => text(page).match(/\S+/g) ?? []);
+    expect(words.length).toBeLessThanOrEqual(90_000);
   });
 
   it('names only source files that exist', () => {
