@@ -169,3 +169,26 @@ test('keys typed into the frame of a loading value become a draft of that znode 
   );
   expect(added).toEqual(['', 'left behind', 'gh ?\nx0123456789!']);
 });
+
+test('a tap on a znode that arrives at once renders no loading state, and the next key is meant for it @ci', async ({
+  page,
+}) => {
+  const path = page.getByTestId('node-path');
+  const note = await page.evaluateHandle(() => {
+    const state = { wasShown: false };
+    new MutationObserver(() => {
+      state.wasShown ||= document.querySelector('[data-loading]') !== null;
+    }).observe(document.body, { subtree: true, childList: true, attributes: true });
+    return state;
+  });
+  // While the clock stands still, every answer counts as immediate.
+  await page.clock.pauseAt(Date.now() + 5_000);
+  await pressOn(row(page, '/o/c'), 0);
+  await expect(editor(page)).toContainText('value of c');
+  expect(await note.jsonValue()).toEqual({ wasShown: false });
+
+  await holdReads(page, '/o/a');
+  await pressOn(row(page, '/o/a'), 0);
+  await page.keyboard.press('ArrowDown');
+  await expect(path).toHaveText('/o/b');
+});

@@ -2,13 +2,13 @@ import { useQueryClient } from '@tanstack/react-query';
 import { LISTING_PAGE, type StatView } from '@vivarium/contract';
 import { listingQuery } from '../../shared/api/children.ts';
 import type { Row } from '../../shared/stores/loaded-node.ts';
-import { readNodeAhead } from '../../shared/stores/node-query.ts';
 import { useTree } from '../../shared/stores/tree-context.ts';
 import type { PopupPosition } from '../../shared/ui/popup.tsx';
 import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
 import { useTreeParams } from '../../shared/url/use-tree-params.ts';
 import { rowMenu } from './actions/pending-action.ts';
 import { useActionKeys } from './actions/use-action-keys.ts';
+import { afterPress, pressNode } from './pressed-node.ts';
 import { leaveSelection, selectionStore, setSelection, steppedTo } from './selection/selected.ts';
 import { EMPTY_SELECTION, hasPath, isInCharge } from './selection/selection.ts';
 import { useTreeSelection } from './selection/use-tree-selection.ts';
@@ -31,20 +31,17 @@ export function useTreeDispatch(
     const row = rows.find((each) => each.path === path);
     return (row?.kind === 'node' && row.stat) || undefined;
   };
-  const press = (path: string): void => {
-    // The answer travels while the button is down. The click that follows its release takes the znode over.
-    const release = readNodeAhead(queries, path);
-    addEventListener('mouseup', () => setTimeout(release), { once: true, capture: true });
-  };
   const pick = (path: string): void => {
     const { dataLength = 0, numChildren = 0 } = statOf(path) ?? {};
     const showsChildren = (search.tab ?? 'data') === 'data' ? dataLength === 0 : search.tab === 'children';
     // Read a small folder together with its znode, instead of after it.
     if (showsChildren && path !== cursor && numChildren > 0 && numChildren <= LISTING_PAGE)
       void queries.prefetchQuery(listingQuery(path, numChildren));
-    leaveSelection();
-    steppedTo.set(path === cursor ? null : path);
-    void go({ path, ...(isPhone && { pane: 'node' }) });
+    afterPress(path, () => {
+      leaveSelection();
+      steppedTo.set(path === cursor ? null : path);
+      void go({ path, ...(isPhone && { pane: 'node' }) });
+    });
   };
   const openMenu = (path: string, pointer: PopupPosition | undefined): void => {
     const at = pointer ?? document.getElementById(rowId(path))?.querySelector('[data-name]') ?? document.body;
@@ -66,7 +63,7 @@ export function useTreeDispatch(
         steppedTo.set(next.path === cursor ? null : next.path);
         return void go({ path: next.path }, true);
       case 'press':
-        return next.path === cursor ? undefined : press(next.path);
+        return next.path === cursor ? undefined : pressNode(queries, next.path);
       case 'pick':
         return pick(next.path);
       case 'tick':

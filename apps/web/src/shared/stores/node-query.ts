@@ -28,8 +28,8 @@ export function releaseClosedNodes(queries: QueryClient): void {
 }
 
 /** Starts `nodeQuery` before its page is rendered, and keeps the result until the returned function is called. */
-export function readNodeAhead(queries: QueryClient, path: string): () => void {
-  return new QueryObserver(queries, nodeQuery(path)).subscribe(() => undefined);
+export function readNodeAhead(queries: QueryClient, path: string, onRead?: () => void): () => void {
+  return new QueryObserver(queries, nodeQuery(path)).subscribe(({ isPending }) => isPending || onRead?.());
 }
 
 export function cacheNode(queries: QueryClient, path: string, node: NodeView): void {

@@ -47,7 +47,7 @@ export function useSave(): SaveFlow {
   const [failure, setFailure] = useState<SaveFailure | null>(null);
   const [excluded, setExcluded] = useState<readonly string[]>(unrelatedDrafts);
   // A direct save writes what was on screen when it began, although the user may type on.
-  const { changes, isPreparing } = usePreparedChanges(!showsReview || isSending);
+  const { changes, isPreparing, isStarting } = usePreparedChanges(!showsReview || isSending);
   const included = changes.filter(({ path }) => !excluded.includes(path));
   const paths = included.map(({ path }) => path);
   const hasConflicts = useConflictCount(new Map(included.map(({ path, draft }) => [path, draft]))) > 0;
@@ -98,7 +98,9 @@ export function useSave(): SaveFlow {
   const needsNewPlan = failure !== null && check.plan !== undefined;
   const retry = useRetry(check, isChecking, save);
   return {
-    ...{ showsReview, changes, included, check, guard, impact, canSave, isSending, job, failure },
+    // An empty review would be laid out only to be replaced.
+    showsReview: showsReview && !isStarting,
+    ...{ changes, included, check, guard, impact, canSave, isSending, job, failure },
     include(some, isIncluded) {
       setQueued(false);
       retry.cancel();
@@ -113,22 +115,33 @@ export function useSave(): SaveFlow {
 }
 
 /** Prepares the drafts, except those of an earlier save that is still waiting. While `isFrozen`, edits are ignored. */
-function usePreparedChanges(isFrozen: boolean): { changes: readonly PreparedChange[]; isPreparing: boolean } {
+function usePreparedChanges(isFrozen: boolean): {
+  changes: readonly PreparedChange[];
+  isPreparing: boolean;
+  isStarting: boolean;
+} {
   const latest = useDrafts();
   const [listed, setListed] = useState(latest);
   if (!isFrozen && listed !== latest) setListed(latest);
-  const [prepared, setPrepared] = useState<{ of: DraftMap; changes: readonly PreparedChange[] }>();
+  const [prepared, setPrepared] = useState<{ of?: DraftMap; changes: readonly PreparedChange[] }>();
   useEffect(() => {
     let isCurrent = true;
     const unsent = [...listed].filter(([path]) => !savingDrafts.get().has(path));
     void Promise.all(unsent.map(([path, draft]) => prepareChange(path, draft))).then(
       (changes) => isCurrent && setPrepared({ of: listed, changes }),
     );
+    // The review does not wait for a parser that must be downloaded.
+    const timer = setTimeout(() => setPrepared((known) => known ?? { changes: [] }));
     return () => {
       isCurrent = false;
+      clearTimeout(timer);
     };
   }, [listed]);
-  return { changes: prepared?.changes ?? [], isPreparing: prepared?.of !== listed };
+  return {
+    changes: prepared?.changes ?? [],
+    isPreparing: prepared?.of !== listed,
+    isStarting: prepared === undefined,
+  };
 }
 
 /** Plans again and then saves, unless the new plan has a warning that the user has not seen. */
