@@ -9,7 +9,7 @@ import { type Draft, drafts, editedPaths } from '../../../shared/stores/drafts.t
 import { Button, IconButton } from '../../../shared/ui/button.tsx';
 import type { MenuItem } from '../../../shared/ui/menu.tsx';
 import type { ViewParam } from '../../../shared/url/tree-search.ts';
-import { useTreeGo, useTreeParams } from '../../../shared/url/use-tree-params.ts';
+import { useTreeGo, useTreeParam } from '../../../shared/url/use-tree-params.ts';
 import { useNodeTexts } from '../en.ts';
 import { isMaximised } from '../maximised.ts';
 import { saveRequest } from '../save/save-state.ts';
@@ -32,21 +32,16 @@ export interface DataTabProps {
   readonly isPast?: boolean;
   /** Whether the value is masked, and was revealed. If so, it cannot be saved as a file. */
   readonly isRevealed?: boolean;
-  /** Whether the next znode is loading. `node` is then the previous one, of which nothing may be seen or changed. */
-  readonly isLoading?: boolean;
+  /** The next znode, while it loads. `node` is then the previous one, of which nothing may be seen or changed. */
+  readonly loadingPath?: string | undefined;
 }
 
 /** Shows a znode's data after a chain of decoding steps. Text and bytes can be edited if all steps can be reversed. */
-export function DataTab({
-  node,
-  canWrite,
-  isPast = false,
-  isRevealed = false,
-  isLoading = false,
-}: DataTabProps) {
+export function DataTab({ node, canWrite, isPast = false, isRevealed = false, loadingPath }: DataTabProps) {
   const t = useNodeTexts();
   const tValue = useValueTexts();
-  const { path, search, go } = useTreeParams();
+  const go = useTreeGo();
+  const find = useFind();
   const [, redraw] = useReducer((count: number) => count + 1, 0);
   const draft = useStore(editedPaths, () => (isPast ? undefined : drafts.get(node.path)));
   const { stored, opened, shown, show, isChosen } = useViews(node, draft);
@@ -77,13 +72,13 @@ export function DataTab({
       onChoose={choose}
     />
   );
-  if (isLoading)
+  if (loadingPath !== undefined)
     return (
       <div className={css.data}>
         <div ref={dropFocus} className={`row ${css.bar}`} data-loading>
           {chain}
         </div>
-        <LoadingEditor {...{ path, canWrite, onLeave }} />
+        <LoadingEditor path={loadingPath} {...{ canWrite, onLeave }} />
       </div>
     );
   return (
@@ -126,7 +121,7 @@ export function DataTab({
           key={[node.path, shown.steps, isHex, loaded].join()}
           {...{ node, stored, text, formats, canWrite, onLeave }}
           opened={shown}
-          find={search.find ?? (search.values && search.q?.trim())}
+          find={find}
         />
       ) : text === null || isHex ? (
         <NoText key={node.path} path={node.path} stored={stored} opened={shown} />
@@ -137,6 +132,12 @@ export function DataTab({
   );
 }
 
+/** Returns the text that the editor reveals: that of a link, or of a search of values. */
+function useFind(): string | undefined {
+  const search = { find: useTreeParam('find'), values: useTreeParam('values'), q: useTreeParam('q') };
+  return search.find ?? (search.values && search.q?.trim());
+}
+
 /** A hidden element would lose the focus only with the next frame, when no navigation is there to pass it on. */
 function dropFocus(element: HTMLElement | null): void {
   element?.querySelector<HTMLElement>(':focus')?.blur();
@@ -144,7 +145,7 @@ function dropFocus(element: HTMLElement | null): void {
 
 /** Returns the value as its steps decode it (`opened`), and as it is `shown`, which can be the stored bytes instead. */
 function useViews(node: NodeView, draft: Draft | undefined) {
-  const { search } = useTreeParams();
+  const search = { as: useTreeParam('as'), show: useTreeParam('show') };
   const stored = useMemo(() => bytesOfBase64(node.data), [node.data]);
   const chosen = search.as ?? chosenView(node.path);
   const wanted = useMemo(() => openValue(stored, chosen), [stored, chosen]);

@@ -98,7 +98,8 @@ export function NodePane({ onCreate }: NodePaneProps) {
       ) : null}
       {node || query.isPending || isSkimmed ? (
         <NodeTabs
-          path={path}
+          // The tabs belong to no znode while a held key skims, so that its steps do not render them.
+          path={isSkimmed ? '' : path}
           node={isSkimmed ? undefined : node}
           canWrite={canWrite && !isGone}
           isGone={isGone}

@@ -8,7 +8,7 @@ import { drafts } from '../../../shared/stores/drafts.ts';
 import { useZnode } from '../../../shared/stores/znodes.ts';
 import { Tabs } from '../../../shared/ui/tabs.tsx';
 import { TABS, type Tab } from '../../../shared/url/tree-search.ts';
-import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
+import { useTreeGo, useTreeParam } from '../../../shared/url/use-tree-params.ts';
 import { ChildrenTab } from '../children/children-tab.tsx';
 import { FilterBar } from '../children/filter-bar.tsx';
 import { useNodeTexts } from '../en.ts';
@@ -55,9 +55,10 @@ interface NodeTabsProps extends Omit<NodeTabProps, 'node'> {
 }
 
 /** The tabs of a znode, and the content of the chosen one. */
-export function NodeTabs({ path, node, canWrite, isGone }: NodeTabsProps) {
+export const NodeTabs = memo(function NodeTabs({ path, node, canWrite, isGone }: NodeTabsProps) {
   const t = useNodeTexts();
-  const { search, go } = useTreeParams();
+  const go = useTreeGo();
+  const search = { tab: useTreeParam('tab'), cleanup: useTreeParam('cleanup'), as: useTreeParam('as') };
   const listed = useZnode(node === undefined ? path : null)?.stat;
   const stat = node?.stat ?? listed ?? undefined;
   const { first, isLeaf, onChoose } = useFirstTab(path, stat, node?.data);
@@ -91,21 +92,24 @@ export function NodeTabs({ path, node, canWrite, isGone }: NodeTabsProps) {
         )
       }
     >
-      <TabContent {...{ tab, node, isGone }} canWrite={canWrite && !(isWaiting && tab === 'data')} />
+      <TabContent {...{ path, tab, node, isGone }} canWrite={canWrite && !(isWaiting && tab === 'data')} />
     </Tabs>
   );
-}
+});
 
-type ContentProps = Omit<NodeTabsProps, 'path'>;
-
-const TabContent = memo(function TabContent({ tab, node, ...props }: ContentProps & { readonly tab: Tab }) {
-  if (tab === 'data') return <DataContent node={node} {...props} />;
+const TabContent = memo(function TabContent({
+  path,
+  tab,
+  node,
+  ...props
+}: NodeTabsProps & { readonly tab: Tab }) {
+  if (tab === 'data') return <DataContent path={path} node={node} {...props} />;
   const Content = CONTENT[tab];
   return node === undefined ? <LoadingNote /> : <Content key={node.path} node={node} {...props} />;
 });
 
 /** Keeps `DataTab` mounted from one znode to the next. */
-function DataContent({ node, ...props }: ContentProps) {
+function DataContent({ path, node, ...props }: NodeTabsProps) {
   const last = useRef<NodeView>(undefined);
   if (node !== undefined) last.current = node.isMasked === true ? undefined : node;
   // Keys that no editor has taken must not turn up later, as when a masked value is revealed.
@@ -113,7 +117,12 @@ function DataContent({ node, ...props }: ContentProps) {
   if (node?.isMasked === true) return <MaskedDataTab key={node.path} node={node} {...props} />;
   if (last.current === undefined) return <LoadingNote />;
   return (
-    <DataTab {...props} node={last.current} isPast={!sourceHas('writes')} isLoading={node === undefined} />
+    <DataTab
+      {...props}
+      node={last.current}
+      isPast={!sourceHas('writes')}
+      loadingPath={node === undefined ? path : undefined}
+    />
   );
 }
 
