@@ -192,3 +192,21 @@ test('a tap on a znode that arrives at once renders no loading state, and the ne
   await page.keyboard.press('ArrowDown');
   await expect(path).toHaveText('/o/b');
 });
+
+test('Enter on a znode that follows a table takes the keys to its loading value, which stays in place @ci', async ({
+  page,
+}) => {
+  await pressOn(row(page, '/o'));
+  await expect(page.getByTestId('children')).toBeVisible();
+  const release = await holdReads(page, '/o/b');
+  await pressOn(row(page, '/o/b'));
+  await page.keyboard.press('Enter');
+  await page.keyboard.type('cab');
+  const frames = page.locator('[role=tabpanel] div:has(> div > .cm-editor, > p.note)');
+  const loading = await frames.last().boundingBox();
+  release();
+  await expect(editor(page)).toBeFocused();
+  await expect(page.getByTestId('node-path')).toHaveText('/o/b');
+  await expect(editor(page).locator('.cm-line').last()).toHaveText('cab');
+  expect((await frames.last().boundingBox())?.y).toBe(loading?.y);
+});

@@ -16,7 +16,7 @@ export { type FieldRow, fieldRows, ROWS_MAX } from './protobuf/protobuf-rows.ts'
 export { messageTypeAt } from './protobuf/schemas.ts';
 export { type ReplacedText, replaceText } from './replace.ts';
 export { hbaseHeaderBytes, STEPS, type Step } from './steps.ts';
-export { brokenBy, checkOf } from './text/check.ts';
+export { brokenBy, type Check, checkOf } from './text/check.ts';
 export { type DiffRow, type DiffSection, diffSections } from './text/diff-rows.ts';
 export type { TextReplacement } from './text/find-matches.ts';
 export { lineBreakOf } from './text/line-breaks.ts';

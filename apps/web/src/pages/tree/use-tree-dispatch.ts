@@ -82,7 +82,7 @@ export function useTreeDispatch(
         return document.getElementById('tree-search')?.focus();
       case 'edit':
         return void go({ tab: 'data', pane: 'node' }, true).then(() =>
-          document.getElementById('editor')?.focus(),
+          document.querySelector<HTMLElement>('#editor, [data-early-input]')?.focus(),
         );
       case 'actions':
         return openMenu(next.path, next.at);

@@ -2,7 +2,6 @@ import type { NodeView } from '@vivarium/contract';
 import { type Bytes, editableText, editsAlike, type Opened, openValue } from '@vivarium/values';
 import { Maximize2, Minimize2 } from 'lucide-react';
 import { useLayoutEffect, useMemo, useReducer, useState } from 'react';
-import { flushSync } from 'react-dom';
 import { bytesOfBase64 } from '../../../shared/http/bytes.ts';
 import { useStore } from '../../../shared/store.ts';
 import { type Draft, drafts, editedPaths } from '../../../shared/stores/drafts.ts';
@@ -16,6 +15,7 @@ import { saveRequest } from '../save/save-state.ts';
 import { useDiscardDrafts } from '../save/use-discard.ts';
 import { isEdited, replacingDraft } from './draft.ts';
 import { Editor, type EditorProps } from './editor.tsx';
+import { leaveEditor } from './leave-editor.ts';
 import { LoadingEditor } from './loading-value.tsx';
 import css from './node.module.css';
 import { ChainBar } from './value/chain-bar.tsx';
@@ -74,12 +74,9 @@ export function DataTab({ node, canWrite, isPast = false, isRevealed = false, lo
   );
   if (loadingPath !== undefined)
     return (
-      <div className={css.data}>
-        <div ref={dropFocus} className={`row ${css.bar}`} data-loading>
-          {chain}
-        </div>
-        <LoadingEditor path={loadingPath} {...{ canWrite, onLeave }} />
-      </div>
+      <LoadingEditor path={loadingPath} canWrite={canWrite}>
+        {chain}
+      </LoadingEditor>
     );
   return (
     <div className={css.data}>
@@ -119,7 +116,8 @@ export function DataTab({ node, canWrite, isPast = false, isRevealed = false, lo
       {isEditing ? (
         <Editable
           key={[node.path, shown.steps, isHex, loaded].join()}
-          {...{ node, stored, text, formats, canWrite, onLeave }}
+          {...{ node, stored, text, formats, canWrite }}
+          onLeave={leaveEditor}
           opened={shown}
           find={find}
         />
@@ -136,11 +134,6 @@ export function DataTab({ node, canWrite, isPast = false, isRevealed = false, lo
 function useFind(): string | undefined {
   const search = { find: useTreeParam('find'), values: useTreeParam('values'), q: useTreeParam('q') };
   return search.find ?? (search.values && search.q?.trim());
-}
-
-/** A hidden element would lose the focus only with the next frame, when no navigation is there to pass it on. */
-function dropFocus(element: HTMLElement | null): void {
-  element?.querySelector<HTMLElement>(':focus')?.blur();
 }
 
 /** Returns the value as its steps decode it (`opened`), and as it is `shown`, which can be the stored bytes instead. */
@@ -188,12 +181,6 @@ function MaximiseButton() {
   useLayoutEffect(() => () => isMaximised.set(false), []);
   const Icon = isOn ? Minimize2 : Maximize2;
   return <IconButton icon={Icon} label={label} aria-pressed={isOn} onClick={() => isMaximised.set(!isOn)} />;
-}
-
-function onLeave(): void {
-  // A hidden tree cannot take the focus.
-  flushSync(() => isMaximised.set(false));
-  document.getElementById('tree')?.focus();
 }
 
 type Show = 'decoded' | 'raw' | 'hex';

@@ -19,7 +19,7 @@ import { CodeArea } from './code/lazy-code-area.ts';
 import { DataTab } from './data-tab.tsx';
 import { takeEarlyInput } from './early-input.ts';
 import { HistoryTab } from './history-tab.tsx';
-import { LoadingNote } from './loading-value.tsx';
+import { LoadingEditor, LoadingNote } from './loading-value.tsx';
 import { MaskedDataTab } from './masked-data-tab.tsx';
 import { NodeFacts, ReadFrom } from './node-head.tsx';
 import { QuotaTab } from './quota-tab.tsx';
@@ -115,7 +115,7 @@ function DataContent({ path, node, ...props }: NodeTabsProps) {
   // Keys that no editor has taken must not turn up later, as when a masked value is revealed.
   useEffect(() => void (node && takeEarlyInput(node.path)), [node]);
   if (node?.isMasked === true) return <MaskedDataTab key={node.path} node={node} {...props} />;
-  if (last.current === undefined) return <LoadingNote />;
+  if (last.current === undefined) return <FirstLoading path={path} canWrite={props.canWrite} />;
   return (
     <DataTab
       {...props}
@@ -123,6 +123,16 @@ function DataContent({ path, node, ...props }: NodeTabsProps) {
       isPast={!sourceHas('writes')}
       loadingPath={node === undefined ? path : undefined}
     />
+  );
+}
+
+/** Shows the editor's frame only if the tree lists the znode. Otherwise, it may turn out to be a folder. */
+function FirstLoading({ path, canWrite }: Pick<NodeTabsProps, 'path' | 'canWrite'>) {
+  if (!useZnode(path)?.stat) return <LoadingNote />;
+  return (
+    <LoadingEditor {...{ path, canWrite }}>
+      <select disabled />
+    </LoadingEditor>
   );
 }
 

@@ -1,6 +1,7 @@
 import type { EditPlanBody } from '@vivarium/contract';
 import {
   brokenBy,
+  type Check,
   checkOf,
   encodeText,
   type Format,
@@ -29,7 +30,8 @@ export interface PreparedChange {
   readonly problem: Problem | 'unchecked' | 'tooLarge' | 'needsEditor' | null;
 }
 
-export async function prepareChange(path: string, draft: Draft): Promise<PreparedChange> {
+/** Returns a promise only if the syntax check needs a parser that is loaded on demand. */
+export function prepareChange(path: string, draft: Draft): PreparedChange | Promise<PreparedChange> {
   const base = baseBytesOf(draft);
   const opened = openValue(base ?? new Uint8Array(), draft.view);
   // A cell edits every value as text. One line is too little to recognize YAML or properties.
@@ -51,7 +53,7 @@ export async function prepareChange(path: string, draft: Draft): Promise<Prepare
     return { ...unwritable, problem: { ...encoded, at: index } };
   }
   if (encoded.length > dataBytesMax(path)) return { ...unwritable, problem: 'tooLarge' };
-  return {
+  const writable = {
     ...unwritable,
     bytes: { before: base.length, after: encoded.length },
     write: {
@@ -61,8 +63,13 @@ export async function prepareChange(path: string, draft: Draft): Promise<Prepare
       czxid: draft.baseCzxid,
       version: draft.baseVersion,
     },
-    problem: await checkSyntax(format, draft.baseText, shown),
   };
+  const checked = (check: Check | null): PreparedChange => ({
+    ...writable,
+    problem: checkSyntax(check, draft.baseText, shown),
+  });
+  const check = checkOf(languageOf(format));
+  return check instanceof Promise ? check.then(checked, () => checked(null)) : checked(check);
 }
 
 function shownText(path: string, { text }: Draft, format: Format): string {
@@ -71,15 +78,11 @@ function shownText(path: string, { text }: Draft, format: Format): string {
   return format === 'json' ? (layOutJson(text) ?? text) : text;
 }
 
-async function checkSyntax(
-  format: Format,
-  before: string,
-  after: string,
-): Promise<Problem | 'unchecked' | null> {
+/** The review says so if the parser did not load, or the text is nested too deeply. */
+function checkSyntax(check: Check | null, before: string, after: string): Problem | 'unchecked' | null {
   try {
-    return brokenBy(await checkOf(languageOf(format)), before, after);
+    return check === null ? 'unchecked' : brokenBy(check, before, after);
   } catch {
-    // The parser did not load, or the text is nested too deeply. The review says so.
     return 'unchecked';
   }
 }

@@ -1,6 +1,6 @@
 import { JAVA_VALUE_BYTES_MAX, type JobView } from '@vivarium/contract';
 import { commonAncestor } from '@vivarium/jute';
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { type GuardDraft, useGuardDraft } from '../../../shared/guard/guard-fields.tsx';
 import {
   harmGuardOf,
@@ -114,6 +114,9 @@ export function useSave(): SaveFlow {
   };
 }
 
+const isPrepared = (change: PreparedChange | Promise<PreparedChange>): change is PreparedChange =>
+  !(change instanceof Promise);
+
 /** Prepares the drafts, except those of an earlier save that is still waiting. While `isFrozen`, edits are ignored. */
 function usePreparedChanges(isFrozen: boolean): {
   changes: readonly PreparedChange[];
@@ -124,17 +127,17 @@ function usePreparedChanges(isFrozen: boolean): {
   const [listed, setListed] = useState(latest);
   if (!isFrozen && listed !== latest) setListed(latest);
   const [prepared, setPrepared] = useState<{ of?: DraftMap; changes: readonly PreparedChange[] }>();
-  useEffect(() => {
-    let isCurrent = true;
+  // Use a layout effect, so that the review is open before the next key event.
+  useLayoutEffect(() => {
     const unsent = [...listed].filter(([path]) => !savingDrafts.get().has(path));
-    void Promise.all(unsent.map(([path, draft]) => prepareChange(path, draft))).then(
-      (changes) => isCurrent && setPrepared({ of: listed, changes }),
-    );
-    // The review does not wait for a parser that must be downloaded.
-    const timer = setTimeout(() => setPrepared((known) => known ?? { changes: [] }));
+    const started = unsent.map(([path, draft]) => prepareChange(path, draft));
+    if (started.every(isPrepared)) return setPrepared({ of: listed, changes: started });
+    // The review does not wait for a parser.
+    setPrepared((known) => known ?? { changes: [] });
+    let isCurrent = true;
+    void Promise.all(started).then((changes) => isCurrent && setPrepared({ of: listed, changes }));
     return () => {
       isCurrent = false;
-      clearTimeout(timer);
     };
   }, [listed]);
   return {

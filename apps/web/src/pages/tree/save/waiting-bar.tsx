@@ -100,7 +100,7 @@ function useAdoptDrafts(id: string, rows: readonly PlanRow[]): void {
     for (const { path, whole } of rows) {
       const draft = all.get(path);
       if (draft === undefined || whole === undefined || savingDrafts.get().has(path)) continue;
-      void prepareChange(path, draft).then(({ write }) => {
+      void Promise.resolve(prepareChange(path, draft)).then(({ write }) => {
         if (isCurrent && write?.data === whole.after) setAside(id, new Map([[path, draft]]));
       });
     }
