@@ -1,5 +1,5 @@
 /** Version of this project. */
-export const VIVARIUM_VERSION = '0.8.0';
+export const VIVARIUM_VERSION = '0.9.0';
 
 /** The release of Apache ZooKeeper whose client behaviour this server implements. */
 const ZOOKEEPER_VERSION = '3.9.5';
