@@ -25,7 +25,7 @@ jobs:
       fail-fast: false
       matrix:
         # The oldest supported Node.js, that of apps/server/Dockerfile, and the newest.
-        node: [20, 24, 26]
+        node: [20, 26]
     # The interop suites install Debian's packages, and create network namespaces and mounts.
     container:
       image: node:${{ matrix.node }}-bookworm

@@ -13,7 +13,7 @@ jobs:
     timeout-minutes: 90
     # The interop suites install Debian's packages, and create network namespaces and mounts.
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       options: --privileged --init --shm-size 4g
     steps:
       - uses: actions/checkout@v7

@@ -28,7 +28,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       - run: npm run package -- --archive
       # Unpack outside the checkout, whose node_modules would hide a missing package.
       - name: Start the archive
@@ -59,7 +59,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       - name: Check that the tag names the version
         if: github.ref_type == 'tag'
         run: test "${GITHUB_REF_NAME#v}" = "$(jq -r .version package.json)"

@@ -19,7 +19,7 @@ jobs:
         part: [1/8, 2/8, 3/8, 4/8, 5/8, 6/8, 7/8, 8/8]
     # The interop suites install Debian's packages, and create network namespaces and mounts.
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       options: --privileged --init --shm-size 4g
     steps:
       - uses: actions/checkout@v7
@@ -57,7 +57,7 @@ jobs:
       matrix:
         part: [1/4, 2/4, 3/4, 4/4]
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       options: --privileged --init --shm-size 4g
     steps:
       - uses: actions/checkout@v7

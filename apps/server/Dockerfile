@@ -1,6 +1,6 @@
 # Works as a replacement for the official image "zookeeper", and serves the page: docs/guide/server.md.
 # docker buildx build --platform linux/amd64,linux/arm64 -f apps/server/Dockerfile -t vivarium .
-FROM node:24-slim AS build
+FROM node:26-slim AS build
 WORKDIR /source
 COPY . .
 RUN npm run package -- --pack-destination /tmp
@@ -8,7 +8,7 @@ RUN mkdir /vivarium && tar -xzf /tmp/vivarium-*.tgz --strip-components=1 -C /viv
 RUN cd /vivarium && npm install --omit=dev --no-audit --no-fund --no-package-lock
 RUN mkdir -p /vivarium/apps/server && cp -R apps/server/container /vivarium/apps/server/
 
-FROM node:24-slim
+FROM node:26-slim
 # Health checks for the official image use these programs. Its user "zookeeper" has the id of the user "node".
 RUN apt-get update \
   && apt-get install -y --no-install-recommends ca-certificates curl gosu netcat-openbsd wget \

@@ -7,7 +7,7 @@ it('the workflow tests the oldest supported Node.js, the one that the image ship
   const oldest = /\d+/.exec(JSON.parse(text('package.json')).engines.node)?.[0];
   const shipped = new Set(text('apps/server/Dockerfile').match(/(?<=^FROM node:)\d+/gm));
   const { strategy, container } = parse(text('.github/workflows/ci.yml')).jobs.all;
-  expect(strategy.matrix.node.map(String)).toEqual([oldest, ...shipped, '26']);
+  expect(strategy.matrix.node.map(String)).toEqual([...new Set([oldest, ...shipped, '26'])]);
   expect(container.image).toMatch(/^node:\$\{\{ matrix\.node \}\}-/);
 });
 

@@ -17,7 +17,7 @@ export async function addBaseImages(engine: Engine): Promise<void> {
   const path = `--change 'ENV PATH=/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'`;
   await engine.build(`cd '${freshDirectory('base-images')}'
     sources=$(ls /etc/apt/sources.list /etc/apt/sources.list.d/debian.sources 2>/dev/null || true)
-    TMPDIR=/var/tmp mmdebstrap -q --variant=minbase --include=ca-certificates,libstdc++6 '' debian.tar $sources
+    TMPDIR=/var/tmp mmdebstrap -q --variant=minbase --include=ca-certificates,libatomic1,libstdc++6 '' debian.tar $sources
     docker import -q ${path} debian.tar debian
     rm debian.tar
     npm install --global --prefix local --engine-strict=false node-linux-${process.arch}@${major} npm@11

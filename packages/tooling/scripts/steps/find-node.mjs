@@ -3,7 +3,7 @@ import { delimiter, dirname, join } from 'node:path';
 import { root, run } from './run.mjs';
 
 /** The release of Node.js in the image and in the archives. */
-export const SHIPPED_NODE = '24';
+export const SHIPPED_NODE = '26';
 
 /**
  * Returns the path of $VIVARIUM_NODE_<major>, of this Node.js if it is that release, or of conda-forge's build.

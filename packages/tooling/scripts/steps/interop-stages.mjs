@@ -108,7 +108,7 @@ export const DASHBOARD_SUITES = [
     'solr',
     'hbase',
   ]),
-  // Without `--long`, "Node 26" runs this suite.
+  // Without `--long`, "Node 20" runs this suite.
   { name: 'other platforms: Firefox', long: longForm('Firefox') },
   // The fixed stages of drills include the five of this suite.
   { name: 'interop: drills', long: longForm('drills') },

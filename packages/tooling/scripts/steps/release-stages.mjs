@@ -242,14 +242,14 @@ const SERVER_STAGES = [
       environment: () => ({ VIVARIUM_TEST_SCALE: '3' }),
     },
   },
-  // The fixed form tries only the newest Node.js beside its own, and repeats only the unit tests of `npm test` there.
+  // The fixed form tries only the oldest Node.js beside its own, and repeats only the unit tests of `npm test` there.
   {
-    name: 'Node 26',
+    name: 'Node 20',
     runsAlone: true,
-    fixed: { ...otherNode('26', ...QUICK_PROJECTS), environment: () => ({ VIVARIUM_TEST_SCALE: '0.2' }) },
-    long: otherNode('26'),
+    fixed: { ...otherNode('20', ...QUICK_PROJECTS), environment: () => ({ VIVARIUM_TEST_SCALE: '0.2' }) },
+    long: otherNode('20'),
   },
-  ...['22', '24'].map((major) => ({ name: `Node ${major}`, runsAlone: true, long: otherNode(major) })),
+  ...['22', '24', '26'].map((major) => ({ name: `Node ${major}`, runsAlone: true, long: otherNode(major) })),
   ...SERVER_SUITES,
   ...SIMULATOR_STAGES,
   ...RANDOM_STAGES,
