@@ -125,8 +125,7 @@ it.each<[Partial<SessionEndEntry>, RegExp]>([
 });
 
 it('copies the displayed rows as text, oldest first', async () => {
-  const writeText = vi.fn(async (_text: string) => undefined);
-  Object.defineProperty(navigator, 'clipboard', { value: { writeText }, configurable: true });
+  const writeText = vi.spyOn(navigator.clipboard, 'writeText').mockResolvedValue();
   const later = { ...removal, atMs: 9_000, how: 'expired' as const, paths: ['/registry/$&\u202e'] };
   await open(() => ({ ...quiet, entries: [removal, later] }));
   fireEvent.click(screen.getByRole('button', { name: 'Export' }));
