@@ -39,6 +39,11 @@ if (writtenMs(main) === 0 && writtenMs(packed) === 0) {
   );
   process.exit(1);
 }
+// Node.js 22.8 and later can keep compiled code for the next start. Its default place is shared with other users, so
+// keep it beside the code. Nothing is kept if that directory is read-only.
+/** @type {typeof import('node:module') & { enableCompileCache?: (directory: string) => void }} */
+const modules = require('node:module');
+modules.enableCompileCache?.(join(__dirname, '..', 'dist', 'compile-cache'));
 load(newest())
   .then(({ runCommandLine }) => runCommandLine(process.argv.slice(2)))
   .then((code) => {
