@@ -5,12 +5,20 @@ import { get, post } from '../http/call.ts';
 import { faultOf } from '../http/fault.ts';
 import { fetchTicket } from './sign-in.ts';
 
-const POLL_MS = { running: 1_000, idle: 15_000 };
+const POLL_MS = { starting: 150, running: 1_000, idle: 15_000 };
+/** A small backup ends within this time, ms. */
+const STARTING_MS = 1_500;
+
+function pollMsOf(running: BackupsView['running'] | undefined, readAtMs: number): number {
+  if (!running) return POLL_MS.idle;
+  // The server's clock can be ahead of ours.
+  return Math.abs(readAtMs - running.startedAtMs) < STARTING_MS ? POLL_MS.starting : POLL_MS.running;
+}
 
 export const backupsQuery = queryOptions({
   queryKey: ['backups'],
   queryFn: ({ signal }) => get('/api/backups', {}, signal),
-  refetchInterval: ({ state }) => (state.data?.running ? POLL_MS.running : POLL_MS.idle),
+  refetchInterval: ({ state }) => pollMsOf(state.data?.running, state.dataUpdatedAt),
   staleTime: 0,
   gcTime: 0,
 });
