@@ -1,4 +1,4 @@
-import { useQuery } from '@tanstack/react-query';
+import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { quotaQuery } from '../../../shared/api/quota.ts';
 import { nodeSessionsQuery } from '../../../shared/api/sessions.ts';
 import { sourceHas } from '../../../shared/source.ts';
@@ -14,7 +14,12 @@ export function useUnusedTabs(path: string, isLoaded: boolean): Tab[] {
   const enabled = useIsPainted(isLoaded ? path : undefined) && sourceHas('sessions');
   const isFree = useCapability('freeQueries');
   const quota = useQuery({ ...quotaQuery(path), enabled }).data;
-  const sessions = useQuery({ ...nodeSessionsQuery(path), enabled: enabled && isFree }).data;
+  const sessions = useQuery({
+    ...nodeSessionsQuery(path),
+    enabled: enabled && isFree,
+    // Below a recursive watch, the tab would otherwise disappear and return at each step.
+    placeholderData: keepPreviousData,
+  }).data;
   return [
     ...(sessions?.toldOfData?.length ? [] : (['watches'] as const)),
     ...(quota?.at === path ? [] : (['quota'] as const)),
