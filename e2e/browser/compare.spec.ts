@@ -19,7 +19,7 @@ test('two subtrees are compared, and only the chosen difference is applied @ci',
   await page.getByLabel('Path (there)').fill(' staging/');
   await page.keyboard.press('Enter');
   const rows = page.getByRole('grid', { name: 'Differences' }).locator('[data-path]');
-  await expect(rows).toHaveText([/^db.*different.*data/, /^flags.*only there/, /^old.*only here/]);
+  await expect(rows).toHaveText([/^db.*different.*host=db1 → db2/, /^flags.*only there/, /^old.*only here/]);
   await rows.first().click();
   await page.reload();
   await expect(page.getByTestId('difference')).toContainText('+ host=db2');

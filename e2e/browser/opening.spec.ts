@@ -40,7 +40,15 @@ async function recordShown(page: Page): Promise<() => Promise<string[]>> {
   return () => pairs.evaluate((seen) => [...seen].sort());
 }
 
-test('the tabs and the frame of the editor stay in place while a value loads @ci', async ({ page }) => {
+test('the tabs and the frame of the editor stay in place while a value loads @ci', async ({
+  page,
+  other,
+}) => {
+  // The Watches tab depends on a request of its own.
+  await other.addWatch('/o', 'persistentRecursive');
+  await page.reload();
+  await expect(page.getByRole('tab', { name: 'Watches' })).toBeVisible();
+  await expect(editor(page)).toContainText('value of a');
   const tabs = await page.getByRole('tablist').elementHandle();
   const frames = page.locator('[role=tabpanel] div:has(> div > .cm-editor, > p.note)');
   for (const [name, viewport] of [
@@ -182,6 +190,7 @@ test('a tap on a znode that arrives at once renders no loading state, and the ne
     return state;
   });
   // While the clock stands still, every answer counts as immediate.
+  await page.clock.install();
   await page.clock.pauseAt(Date.now() + 5_000);
   await pressOn(row(page, '/o/c'), 0);
   await expect(editor(page)).toContainText('value of c');
