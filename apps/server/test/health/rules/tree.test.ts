@@ -213,6 +213,19 @@ it('reports open ACLs once for each subtree, and offers no command for a path th
   expect(bench.findings.map(({ copy }) => copy)).toEqual(['getAcl /a', null]);
 });
 
+it('says that the ACLs it checked are only a sample if it did not read them all', async () => {
+  const summaryOf = async (children: number) => {
+    const nodes = Object.fromEntries(Array.from({ length: children }, (_, at) => [`/n${at}`, {}]));
+    const { bench, after } = await benchOf(openAcls, nodes);
+    await after(0);
+    return bench.result.summary?.en;
+  };
+  expect([await summaryOf(10), await summaryOf(2_000)]).toEqual([
+    '11 znodes checked',
+    'Only a sample of 101 znodes',
+  ]);
+});
+
 it('reports open ACLs only after the last part of the demo is switched off', async () => {
   const actors = [{ state: 'off' }, { state: 'on' }];
   const { after } = await benchOf(openAcls, { '/a': { isOpen: true } }, actors);

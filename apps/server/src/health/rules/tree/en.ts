@@ -40,6 +40,7 @@ const COUNTERS: Record<StatCounterName, { name: string; consequence: string; fix
 
 export const en = {
   checked: (n: number) => `${plural(n, 'znode')} checked`,
+  sampled: (n: number) => `Only a sample of ${plural(n, 'znode')}`,
   unreadTree: {
     title: 'The tree is readable',
     denied: (paths: string, more: number) =>
@@ -139,7 +140,7 @@ export const en = {
     }),
   },
   openAcls: {
-    title: 'Writes require authentication',
+    title: 'The znodes checked require authentication for writes',
     found: (v: { path: string; n: number; open: number; walked: number }): FindingText => ({
       text: `Anyone can modify ${v.path}${v.n > 1 ? ' and znodes under it' : ''}`,
       evidence: `Anyone can modify ${count(v.open)} of the ${plural(v.walked, 'znode')} checked (ACL world:anyone), including ${count(v.n)} in this subtree.`,

@@ -22,7 +22,8 @@ export const openAcls = defineRule({
     // The demo's clients do not log in, so following the advice would stop them.
     if (isDemoOn) return { isUnused: true };
     if (!walk.hasAcls) return needsAcls ? { gaps: [AWAITED] } : { isUnused: true };
-    return { findings: findOpen(walk), summary: localize((t) => t.checked(walk.nodes.length)) };
+    const summary = localize((t) => (walk.isWhole ? t.checked : t.sampled)(walk.nodes.length));
+    return { findings: findOpen(walk), summary };
   },
 });
 

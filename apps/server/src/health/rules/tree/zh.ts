@@ -30,6 +30,7 @@ const COUNTERS = {
 
 export const zh: typeof en = {
   checked: (n) => `已检查 ${count(n)} 个 znode`,
+  sampled: (n) => `仅抽查了 ${count(n)} 个 znode`,
   unreadTree: {
     title: '有权读取节点树',
     denied: (paths, more) =>
@@ -108,7 +109,7 @@ export const zh: typeof en = {
     }),
   },
   openAcls: {
-    title: '写入需要认证',
+    title: '已检查的 znode 均需认证才能写入',
     found: (v) => ({
       text: `任何人都可以修改 ${v.path}${v.n > 1 ? ' 及其下的 znode' : ''}`,
       evidence: `已检查的 ${count(v.walked)} 个 znode 中，有 ${count(v.open)} 个任何人都可以修改（ACL 为 world:anyone），其中 ${count(v.n)} 个在此路径下。`,
