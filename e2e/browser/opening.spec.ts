@@ -164,7 +164,6 @@ test('keys typed into the frame of a loading value become a draft of that znode 
   await expect(editor(page)).toBeFocused();
   await page.keyboard.type('!');
   releaseB();
-  await pressOn(row(page, '/o/b'));
   await expect(page.getByTestId('edits')).toContainText(/2 unsaved changes.*2 are in o/);
   await page.keyboard.press('Control+s');
   await pressOn(page.getByRole('dialog').locator('[data-main]:enabled'));
@@ -218,4 +217,62 @@ test('Enter on a znode that follows a table takes the keys to its loading value,
   await expect(page.getByTestId('node-path')).toHaveText('/o/b');
   await expect(editor(page).locator('.cm-line').last()).toHaveText('cab');
   expect((await frames.last().boundingBox())?.y).toBe(loading?.y);
+});
+
+/** Opens a znode whose reads are held, and moves the focus to its frame. */
+async function enterLoading(page: Page, path: string): Promise<() => void> {
+  const release = await holdReads(page, path);
+  await pressOn(row(page, path));
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('textbox', { name: 'Loading znode…' })).toBeFocused();
+  return release;
+}
+
+test('Ctrl+A, typing and Ctrl+S replace and review a value that is still loading @ci', async ({
+  page,
+  other,
+}) => {
+  const release = await enterLoading(page, '/o/b');
+  await page.keyboard.press('Control+a');
+  await page.keyboard.type('new');
+  await page.keyboard.press('Control+s');
+  release();
+  await pressOn(page.getByRole('dialog').locator('[data-main]:enabled'));
+  await expect(page.getByTestId('edits')).toBeHidden();
+  expect(Buffer.from((await other.getData('/o/b')).data ?? []).toString()).toBe('new');
+});
+
+test('text typed for a znode that turns out to be deleted can be copied @ci', async ({ page, other }) => {
+  const release = await enterLoading(page, '/o/b');
+  await page.keyboard.type('precious');
+  await other.delete('/o/b');
+  release();
+  await expect(page.getByTestId('toast')).toContainText('What you typed was not added to /o/b');
+  await expect(page.getByRole('button', { name: 'Copy your text' })).toBeVisible();
+  await expect(page.getByTestId('edits')).toBeHidden();
+});
+
+test('keys after Ctrl+S do not reach the value while the code of the review loads @ci', async ({ page }) => {
+  let release = (): void => {};
+  const released = new Promise<void>((resolve) => {
+    release = resolve;
+  });
+  await page.route(/save-review-.*\.js$/, (route) => released.then(() => route.continue()));
+  const line = editor(page).locator('.cm-line').first();
+  await pressOn(line);
+  await page.keyboard.press('End');
+  await page.keyboard.type('1');
+  await page.keyboard.press('Control+s');
+  await page.keyboard.type('ab\nc');
+  await page.keyboard.press('Escape');
+  release();
+  await page.keyboard.type('2');
+  await expect(line).toHaveText('value of a12');
+  await expect(page.getByRole('dialog')).toBeHidden();
+});
+
+test('a double click on a leaf does not try to list its children @ci', async ({ page }) => {
+  await row(page, '/o/b').dblclick();
+  await expect(editor(page)).toContainText('value of b');
+  await expect(row(page, '/o/b')).not.toHaveAttribute('aria-expanded');
 });

@@ -75,6 +75,10 @@ export const en = {
   'node.gone': 'Deleted. This is its last known state.',
   'node.empty': '0 bytes',
   'node.loading': 'Loading znode…',
+  'node.typedEarly': ({ path }) =>
+    `What you typed was not added to ${path}, because its value could not be opened as text.`,
+  'node.copyTyped': 'Copy your text',
+  'node.copiedTyped': 'Text copied',
   'node.version': ({ version }) => `version ${version}`,
   'editor.label': 'Znode data, editable',
   'node.viewer': 'Read-only: changing znodes requires the editor role.',

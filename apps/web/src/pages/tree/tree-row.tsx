@@ -87,7 +87,9 @@ function Node({
           : onAction({ type: 'pick', path: row.path })
       }
       onContextMenu={isPast ? undefined : openMenu}
-      onDoubleClick={() => onAction({ type: row.open ? 'close' : 'open', path: row.path })}
+      onDoubleClick={() =>
+        (isParent || row.open) && onAction({ type: row.open ? 'close' : 'open', path: row.path })
+      }
     >
       <span
         className={css.toggle}

@@ -27,7 +27,7 @@ export function TypedAhead({ onCancel }: { readonly onCancel: (() => void) | und
       const isPlain = !(ctrl || event.altKey) || isAltCharacter(event);
       if (ctrl && key.toLowerCase() === 'a') keys.push('SelectAll');
       else if (isPlain && (key.length === 1 || EDITING_KEYS.includes(key))) keys.push(key);
-      else if (!(ctrl && key === 's')) return;
+      else if (!(ctrl && key === 's') && key !== 'Enter') return;
       event.preventDefault();
     };
     addEventListener('keydown', onKey, true);

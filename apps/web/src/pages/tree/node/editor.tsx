@@ -11,16 +11,18 @@ import {
 import { type KeyboardEvent, useEffect, useLayoutEffect, useMemo, useReducer, useRef, useState } from 'react';
 import { useUnlockPrompt } from '../../../shared/guard/unlock-step.ts';
 import { useWriteDisabledReason } from '../../../shared/stores/disabled-reason.ts';
+import { drafts } from '../../../shared/stores/drafts.ts';
 import { Button } from '../../../shared/ui/button.tsx';
 import { isFocusLost } from '../../../shared/ui/keep-focus.ts';
 import { LazyBoundary } from '../../../shared/ui/lazy-boundary.tsx';
 import { useNodeTexts } from '../en.ts';
 import { ConflictView } from '../save/conflict-view.tsx';
+import { saveRequest } from '../save/save-state.ts';
 import { useWaitingChange } from '../save/waiting-saves.ts';
 import { isSaveKey } from '../sheet/cell-input.tsx';
 import { CodeArea } from './code/lazy-code-area.ts';
 import { continuedDrafts, openEditor } from './draft.ts';
-import { takeEarlyInput } from './early-input.ts';
+import { takeEarlyInput, withEarlyInput } from './early-input.ts';
 import css from './node.module.css';
 import { type Caret, PlainArea } from './plain-area.tsx';
 import { type DraftSource, useDraft } from './use-draft.ts';
@@ -69,9 +71,10 @@ function useEditing(props: EditorProps) {
   useLayoutEffect(() => {
     const early = takeEarlyInput(node.path);
     if (early === undefined) return;
-    if (early.text !== '' && props.canWrite) type(shown + early.text.replaceAll('\n', lineBreak));
+    if (early.text !== '' && props.canWrite) type(withEarlyInput(shown, early, lineBreak));
+    if (early.wantsReview && drafts.get(node.path) !== undefined) saveRequest.set('review');
     if (!early.hasFocus) return;
-    caret.current = { anchor: Infinity, head: Infinity };
+    caret.current = { anchor: early.selectsAll && early.text === '' ? 0 : Infinity, head: Infinity };
     focus();
   });
   useLayoutEffect(() => {

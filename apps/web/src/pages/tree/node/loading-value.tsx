@@ -1,7 +1,10 @@
-import { type KeyboardEvent, type MouseEvent, type ReactNode, useCallback } from 'react';
+import { type KeyboardEvent, type MouseEvent, type ReactNode, useCallback, useRef } from 'react';
+import { displayPath } from '../../../shared/path.ts';
+import { copyText } from '../../../shared/ui/copy.ts';
+import { showErrorToast } from '../../../shared/ui/toast.ts';
 import { useNodeTexts } from '../en.ts';
 import { isSaveKey } from '../sheet/cell-input.tsx';
-import { collectEarlyInput } from './early-input.ts';
+import { type EarlyInput, passOnEarlyInput, resumeEarlyInput } from './early-input.ts';
 import { indentOnTab } from './indent.ts';
 import { leaveEditor } from './leave-editor.ts';
 import css from './node.module.css';
@@ -20,16 +23,7 @@ interface LoadingEditorProps {
 /** Keeps the frame of the editor in its place while a value loads, and takes the focus and the keys for it. */
 export function LoadingEditor({ path, canWrite, children }: LoadingEditorProps) {
   const t = useNodeTexts();
-  const collect = useCallback((area: HTMLTextAreaElement) => collectEarlyInput(path, area), [path]);
-  const onKeyDown = (event: KeyboardEvent<HTMLTextAreaElement>): void => {
-    if (event.nativeEvent.isComposing) return;
-    // A review would lack the keys that were typed here.
-    if (isSaveKey(event) || event.key === 'Escape') {
-      event.preventDefault();
-      event.stopPropagation();
-      if (event.key === 'Escape') leaveEditor();
-    } else indentOnTab(event);
-  };
+  const { collect, onKeyDown } = useEarlyInput(path);
   return (
     <div className={css.data}>
       <div ref={dropFocus} className={`row ${css.bar}`} data-loading>
@@ -57,6 +51,50 @@ export function LoadingEditor({ path, canWrite, children }: LoadingEditorProps) 
       </div>
     </div>
   );
+}
+
+/** Collects a znode's input in a text area, and passes it on when that is removed. */
+function useEarlyInput(path: string) {
+  const t = useNodeTexts();
+  const current = useRef<EarlyInput>(undefined);
+  const collect = useCallback(
+    (area: HTMLTextAreaElement) => {
+      const input = resumeEarlyInput(path);
+      current.current = input;
+      area.value = input.text;
+      const onRefused = (text: string): void =>
+        showErrorToast(t('node.typedEarly', { path: displayPath(path) }), undefined, {
+          text: t('node.copyTyped'),
+          run: () => void copyText(text, t('node.copiedTyped')),
+          isPinned: true,
+        });
+      return () =>
+        void passOnEarlyInput(
+          path,
+          { ...input, text: area.value, hasFocus: document.activeElement === area },
+          onRefused,
+        );
+    },
+    [path, t],
+  );
+  const onKeyDown = (event: KeyboardEvent<HTMLTextAreaElement>): void => {
+    const input = current.current;
+    if (event.nativeEvent.isComposing || input === undefined) return;
+    if ((event.ctrlKey || event.metaKey) && !event.altKey && event.key.toLowerCase() === 'a')
+      input.selectsAll = true;
+    else if (/^(Arrow|Home|End)/.test(event.key) && event.currentTarget.value === '')
+      input.selectsAll = false;
+    if (!isSaveKey(event) && event.key !== 'Escape') {
+      indentOnTab(event);
+      return;
+    }
+    event.preventDefault();
+    event.stopPropagation();
+    // The review has to wait, because it would lack the keys that were typed here.
+    input.wantsReview = event.key !== 'Escape';
+    if (event.key === 'Escape') leaveEditor();
+  };
+  return { collect, onKeyDown };
 }
 
 /** A hidden element would lose the focus only with the next frame, when no navigation is there to pass it on. */

@@ -17,7 +17,6 @@ import { AclTab } from './acl-tab.tsx';
 import { AclTable } from './acl-table.tsx';
 import { CodeArea } from './code/lazy-code-area.ts';
 import { DataTab } from './data-tab.tsx';
-import { takeEarlyInput } from './early-input.ts';
 import { HistoryTab } from './history-tab.tsx';
 import { LoadingEditor, LoadingNote } from './loading-value.tsx';
 import { MaskedDataTab } from './masked-data-tab.tsx';
@@ -112,8 +111,6 @@ const TabContent = memo(function TabContent({
 function DataContent({ path, node, ...props }: NodeTabsProps) {
   const last = useRef<NodeView>(undefined);
   if (node !== undefined) last.current = node.isMasked === true ? undefined : node;
-  // Keys that no editor has taken must not turn up later, as when a masked value is revealed.
-  useEffect(() => void (node && takeEarlyInput(node.path)), [node]);
   if (node?.isMasked === true) return <MaskedDataTab key={node.path} node={node} {...props} />;
   if (last.current === undefined) return <FirstLoading path={path} canWrite={props.canWrite} />;
   return (

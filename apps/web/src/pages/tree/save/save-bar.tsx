@@ -23,7 +23,7 @@ import { listedEdits } from '../sheet/listed-edits.ts';
 import { resultsSlot } from '../workbench/workbench.tsx';
 import { resolveTrivialConflict, useConflictCount } from './conflicts.ts';
 import css from './save.module.css';
-import { saveRequest, savingDrafts } from './save-state.ts';
+import { cancelReview, saveRequest, savingDrafts } from './save-state.ts';
 import { useDiscardDrafts } from './use-discard.ts';
 import { setAsideDrafts } from './waiting-saves.ts';
 
@@ -61,7 +61,7 @@ export const SaveBar = memo(function SaveBar() {
       <WaitingSaves />
       {all.size > 0 && <Bar all={all} />}
       {all.size > 0 && request !== null && (
-        <LazyBoundary fallback={null}>
+        <LazyBoundary fallback={null} takesKeys={request === 'review'} onCancel={cancelReview}>
           <SaveReview />
         </LazyBoundary>
       )}
