@@ -213,17 +213,19 @@ it('reports open ACLs once for each subtree, and offers no command for a path th
   expect(bench.findings.map(({ copy }) => copy)).toEqual(['getAcl /a', null]);
 });
 
-it('says that the ACLs it checked are only a sample if it did not read them all', async () => {
-  const summaryOf = async (children: number) => {
-    const nodes = Object.fromEntries(Array.from({ length: children }, (_, at) => [`/n${at}`, {}]));
-    const { bench, after } = await benchOf(openAcls, nodes);
-    await after(0);
-    return bench.result.summary?.en;
+it.each([
+  [true, '1 znode checked'],
+  [false, 'Only a sample of 1 znode'],
+])('says whether the ACLs that passed are those of the whole tree: %s', (isWhole, summary) => {
+  const treeWalk = {
+    nodes: [{ path: '/', stat: OLD, acl: [] }],
+    isWhole,
+    refused: [],
+    hasAcls: true,
+    atMs: 0,
   };
-  expect([await summaryOf(10), await summaryOf(2_000)]).toEqual([
-    '11 znodes checked',
-    'Only a sample of 101 znodes',
-  ]);
+  const { passed } = judge(openAcls, { treeWalk, isDemoOn: false, needsAcls: true });
+  expect(passed.map((check) => check.summary?.en)).toEqual([summary]);
 });
 
 it('reports open ACLs only after the last part of the demo is switched off', async () => {

@@ -7,6 +7,7 @@ const EDITING_KEYS: readonly string[] = ['Backspace', 'Delete', 'Home', 'End', '
 /** Records keys while the code of a dialog loads, and types them into its first text field. */
 export function TypedAhead({ onCancel }: { readonly onCancel: (() => void) | undefined }) {
   const cancel = useEffectEvent(() => onCancel?.());
+  const isCancelable = onCancel !== undefined;
   useLayoutEffect(() => {
     let keys: string[] = [];
     const abandon = (): void => {
@@ -20,6 +21,7 @@ export function TypedAhead({ onCancel }: { readonly onCancel: (() => void) | und
     const onKey = (event: KeyboardEvent) => {
       const { key } = event;
       const ctrl = event.ctrlKey || event.metaKey;
+      if (key === 'Escape' && isCancelable) event.stopPropagation();
       if (key === 'Escape' || (key === 'k' && ctrl)) return abandon();
       // No key is meant for the page behind the dialog.
       event.stopPropagation();
@@ -38,7 +40,7 @@ export function TypedAhead({ onCancel }: { readonly onCancel: (() => void) | und
       // Use a microtask, which runs after the dialog has set the focus but before the next key event.
       if (keys.length > 0) queueMicrotask(() => replay(keys));
     };
-  }, []);
+  }, [isCancelable]);
   return null;
 }
 

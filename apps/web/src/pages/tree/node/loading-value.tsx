@@ -55,7 +55,7 @@ export function LoadingEditor({ path, canWrite, children }: LoadingEditorProps) 
 
 /** Collects a znode's input in a text area, and passes it on when that is removed. */
 function useEarlyInput(path: string) {
-  const t = useNodeTexts();
+  const { current: t } = useRef(useNodeTexts());
   const current = useRef<EarlyInput>(undefined);
   const collect = useCallback(
     (area: HTMLTextAreaElement) => {
