@@ -64,8 +64,8 @@ export function checkDrill(drill: Drill, options: CheckOptions): Promise<CheckRe
     }
     if (overview !== null) {
       if (drill.needsHash === true && options.whitelist !== '*') await overview.checkNow();
-      const withLogs = verdicts.find(([way]) => way === 'logs')?.[1];
-      const isExpected = withLogs?.own.some(isAlarm) === true;
+      const ofDoctor = verdicts.find(([way]) => way === (drill.isAdviceWithoutLog ? 'plain' : 'logs'))?.[1];
+      const isExpected = ofDoctor?.own.some(isAlarm) === true;
       const showsRule = async (): Promise<boolean> =>
         (await overview.rules()).some((rule) => isOwnRule(drill, rule));
       let lateSeconds = 0;
@@ -77,7 +77,7 @@ export function checkDrill(drill: Drill, options: CheckOptions): Promise<CheckRe
       const named = lateSeconds === 0 ? 'named' : `named ${lateSeconds} s later`;
       cells.overview = isNamed ? named : heading.slice(0, OVERVIEW_CELL_MAX);
       if (!isNamed && isExpected) problems.push('overview: lacks the finding of doctor');
-      if (isHealthy && withLogs?.hasAlarm)
+      if (isHealthy && ofDoctor?.hasAlarm)
         problems.push('overview: says "Healthy" while doctor raises an alarm');
       if (!isHealthy && drill.rule === null) problems.push('overview: does not say "Healthy"');
     }

@@ -23,6 +23,8 @@ export interface Drill {
   readonly consequences?: readonly (string | { readonly rule: string; readonly says: string })[];
   /** True if only a server's log names the cause or its subject. */
   readonly needsLog?: boolean;
+  /** True if the finding is only advice without a server's log. The drill's dashboard reads none. */
+  readonly isAdviceWithoutLog?: boolean;
   /** True if the dashboard finds it by itself only with `hash`, and otherwise after "Check now". */
   readonly needsHash?: boolean;
   /** Number of servers. Default: 1. */

@@ -42,6 +42,7 @@ export const lowRateDrills: readonly Drill[] = [
     says: ['expired'],
     advises: ['keep expiring'],
     needsLog: true,
+    isAdviceWithoutLog: true,
     consequences: ['session-churn'],
     // The dashboard reads `mntr` every 24 s, and must see the counter rise three times.
     secondsMin: 100,
