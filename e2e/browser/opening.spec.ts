@@ -236,19 +236,34 @@ test('Ctrl+A, typing and Ctrl+S replace and review a value that is still loading
   await page.keyboard.press('Control+a');
   await page.keyboard.type('new');
   await page.keyboard.press('Control+s');
+  await page.keyboard.press('Enter');
   release();
   await pressOn(page.getByRole('dialog').locator('[data-main]:enabled'));
   await expect(page.getByTestId('edits')).toBeHidden();
   expect(Buffer.from((await other.getData('/o/b')).data ?? []).toString()).toBe('new');
 });
 
+test('a selection that is left again replaces nothing of a loading value @ci', async ({ page }) => {
+  const release = await enterLoading(page, '/o/b');
+  for (const key of ['x', 'Control+a', 'End', 'y']) await page.keyboard.press(key);
+  release();
+  await expect(editor(page).locator('.cm-line').last()).toHaveText('xy');
+  await page.keyboard.press('Control+Home');
+  await expect(editor(page)).toContainText('value of b');
+});
+
 test('text typed for a znode that turns out to be deleted can be copied @ci', async ({ page, other }) => {
   const release = await enterLoading(page, '/o/b');
   await page.keyboard.type('precious');
+  const mayLeave = () => page.evaluate(() => dispatchEvent(new Event('beforeunload', { cancelable: true })));
+  expect(await mayLeave()).toBe(false);
   await other.delete('/o/b');
   release();
-  await expect(page.getByTestId('toast')).toContainText('What you typed was not added to /o/b');
+  await expect(page.getByTestId('toast')).toContainText(
+    'What you typed while /o/b was loading was not added',
+  );
   await expect(page.getByRole('button', { name: 'Copy your text' })).toBeVisible();
+  expect(await mayLeave()).toBe(true);
   await expect(page.getByTestId('edits')).toBeHidden();
 });
 

@@ -75,8 +75,7 @@ export const en = {
   'node.gone': 'Deleted. This is its last known state.',
   'node.empty': '0 bytes',
   'node.loading': 'Loading znode…',
-  'node.typedEarly': ({ path }) =>
-    `What you typed was not added to ${path}, because its value could not be opened as text.`,
+  'node.typedEarly': ({ path }) => `What you typed while ${path} was loading was not added to its value.`,
   'node.copyTyped': 'Copy your text',
   'node.copiedTyped': 'Text copied',
   'node.version': ({ version }) => `version ${version}`,

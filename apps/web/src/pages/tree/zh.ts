@@ -69,7 +69,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'node.gone': '节点已删除，显示的是最后已知的状态。',
   'node.empty': '0 字节',
   'node.loading': '正在读取节点…',
-  'node.typedEarly': ({ path }) => `无法以文本形式打开 ${path} 的值，刚才输入的内容未加入其中。`,
+  'node.typedEarly': ({ path }) => `读取 ${path} 期间输入的内容未加入它的值。`,
   'node.copyTyped': '复制输入的内容',
   'node.copiedTyped': '已复制',
   'node.version': ({ version }) => `版本 ${version}`,

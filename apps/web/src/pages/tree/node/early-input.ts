@@ -2,14 +2,17 @@ import { editableText, editsAlike, lineBreakOf, openValue } from '@vivarium/valu
 import { fetchNode } from '../../../shared/api/tree.ts';
 import { bytesOfBase64 } from '../../../shared/http/bytes.ts';
 import { type Draft, drafts } from '../../../shared/stores/drafts.ts';
+import { saveRequest } from '../save/save-state.ts';
 import { draftOf, isEdited } from './draft.ts';
 import { chosenView } from './value/chosen-views.ts';
 
 /** What the user did in the editor's frame before the value arrived. */
 export interface EarlyInput {
   text: string;
-  /** Set by Ctrl+A. The text then replaces the value instead of following it. */
+  /** Set from Ctrl+A until the selection is replaced or left. */
   selectsAll: boolean;
+  /** Whether the text replaces the value instead of following it. */
+  replaces: boolean;
   /** Set by Ctrl+S. */
   wantsReview: boolean;
   hasFocus: boolean;
@@ -18,20 +21,31 @@ export interface EarlyInput {
 /** The input of each znode that no draft holds yet. */
 const waiting = new Map<string, EarlyInput>();
 
-/** Returns the input that waits for a znode, and forgets it. */
-export function takeEarlyInput(path: string): EarlyInput | undefined {
+export const isEdit = ({ text, replaces }: EarlyInput): boolean => text !== '' || replaces;
+
+/** Returns the input that waits for a znode, and forgets it. Without `canEdit`, an edit is left to become a draft. */
+export function takeEarlyInput(path: string, canEdit = true): EarlyInput | undefined {
   const input = waiting.get(path);
+  if (input !== undefined && isEdit(input) && !canEdit) return undefined;
   waiting.delete(path);
   return input;
 }
 
 /** Returns the input with which the frame of a loading value begins. */
 export function resumeEarlyInput(path: string): EarlyInput {
-  return takeEarlyInput(path) ?? { text: '', selectsAll: false, wantsReview: false, hasFocus: false };
+  return (
+    takeEarlyInput(path) ?? {
+      text: '',
+      selectsAll: false,
+      replaces: false,
+      wantsReview: false,
+      hasFocus: false,
+    }
+  );
 }
 
-export function withEarlyInput(value: string, { text, selectsAll }: EarlyInput, lineBreak: string): string {
-  return (selectsAll ? '' : value) + text.replaceAll('\n', lineBreak);
+export function withEarlyInput(value: string, { text, replaces }: EarlyInput, lineBreak: string): string {
+  return (replaces ? '' : value) + text.replaceAll('\n', lineBreak);
 }
 
 /**
@@ -48,14 +62,27 @@ export async function passOnEarlyInput(
   await Promise.resolve();
   if (waiting.get(path) !== input) return;
   Object.assign(input, { hasFocus: false, wantsReview: false });
-  const base = input.text === '' ? null : await readDraft(path).catch(() => null);
+  const base = isEdit(input) ? await readDraft(path).catch(() => null) : null;
+  // A draft must not join a save that the user has already confirmed.
+  if (base !== null) await untilNoSave();
   // The user may have returned to the znode meanwhile.
   if (waiting.get(path) !== input) return;
   waiting.delete(path);
-  if (input.text === '') return;
-  if (base === null) return onRefused(input.text);
+  if (base === null) return input.text === '' ? undefined : onRefused(input.text);
   const draft = { ...base, text: withEarlyInput(base.text, input, lineBreakOf(base.text)) };
   if (isEdited(draft)) drafts.set(path, draft);
+}
+
+function untilNoSave(): Promise<void> {
+  return new Promise((resolve) => {
+    const check = (): void => {
+      if (saveRequest.get() !== null) return;
+      unsubscribe();
+      resolve();
+    };
+    const unsubscribe = saveRequest.subscribe(check);
+    check();
+  });
 }
 
 /** Returns the draft that the editor would begin with; null if it would show no text. */

@@ -22,7 +22,7 @@ import { useWaitingChange } from '../save/waiting-saves.ts';
 import { isSaveKey } from '../sheet/cell-input.tsx';
 import { CodeArea } from './code/lazy-code-area.ts';
 import { continuedDrafts, openEditor } from './draft.ts';
-import { takeEarlyInput, withEarlyInput } from './early-input.ts';
+import { isEdit, takeEarlyInput, withEarlyInput } from './early-input.ts';
 import css from './node.module.css';
 import { type Caret, PlainArea } from './plain-area.tsx';
 import { type DraftSource, useDraft } from './use-draft.ts';
@@ -69,12 +69,12 @@ function useEditing(props: EditorProps) {
     focus();
   };
   useLayoutEffect(() => {
-    const early = takeEarlyInput(node.path);
+    const early = takeEarlyInput(node.path, props.canWrite && opened.format !== 'hex');
     if (early === undefined) return;
-    if (early.text !== '' && props.canWrite) type(withEarlyInput(shown, early, lineBreak));
+    if (isEdit(early)) type(withEarlyInput(shown, early, lineBreak));
     if (early.wantsReview && drafts.get(node.path) !== undefined) saveRequest.set('review');
     if (!early.hasFocus) return;
-    caret.current = { anchor: early.selectsAll && early.text === '' ? 0 : Infinity, head: Infinity };
+    caret.current = { anchor: early.selectsAll ? 0 : Infinity, head: Infinity };
     focus();
   });
   useLayoutEffect(() => {

@@ -23,7 +23,7 @@ interface LoadingEditorProps {
 /** Keeps the frame of the editor in its place while a value loads, and takes the focus and the keys for it. */
 export function LoadingEditor({ path, canWrite, children }: LoadingEditorProps) {
   const t = useNodeTexts();
-  const { collect, onKeyDown } = useEarlyInput(path);
+  const { collect, onKeyDown, onInput, onMouseDown } = useEarlyInput(path);
   return (
     <div className={css.data}>
       <div ref={dropFocus} className={`row ${css.bar}`} data-loading>
@@ -31,7 +31,7 @@ export function LoadingEditor({ path, canWrite, children }: LoadingEditorProps) 
       </div>
       <div className={css.editor}>
         {/* biome-ignore lint/a11y/noStaticElementInteractions: extends the text area to the whole frame. */}
-        <div className={css.code} onMouseDown={focusArea}>
+        <div className={css.code} onMouseDown={onMouseDown}>
           <LoadingNote />
           <textarea
             key={path}
@@ -43,6 +43,7 @@ export function LoadingEditor({ path, canWrite, children }: LoadingEditorProps) 
             spellCheck={false}
             readOnly={!canWrite}
             onKeyDown={onKeyDown}
+            onInput={onInput}
           />
         </div>
         <div className={css.pinned}>
@@ -68,33 +69,44 @@ function useEarlyInput(path: string) {
           run: () => void copyText(text, t('node.copiedTyped')),
           isPinned: true,
         });
-      return () =>
-        void passOnEarlyInput(
-          path,
-          { ...input, text: area.value, hasFocus: document.activeElement === area },
-          onRefused,
+      // No draft holds the text yet, so a reload would lose it.
+      const onUnload = (event: Event): void => void (area.value !== '' && event.preventDefault());
+      addEventListener('beforeunload', onUnload);
+      return () => {
+        const last = { ...input, text: area.value, hasFocus: document.activeElement === area };
+        void passOnEarlyInput(path, last, onRefused).finally(() =>
+          removeEventListener('beforeunload', onUnload),
         );
+      };
     },
     [path, t],
   );
   const onKeyDown = (event: KeyboardEvent<HTMLTextAreaElement>): void => {
     const input = current.current;
     if (event.nativeEvent.isComposing || input === undefined) return;
-    if ((event.ctrlKey || event.metaKey) && !event.altKey && event.key.toLowerCase() === 'a')
-      input.selectsAll = true;
-    else if (/^(Arrow|Home|End)/.test(event.key) && event.currentTarget.value === '')
-      input.selectsAll = false;
-    if (!isSaveKey(event) && event.key !== 'Escape') {
-      indentOnTab(event);
+    // The review has to wait, because it would lack the keys that were typed here. Later keys are meant for it.
+    if (isSaveKey(event) || event.key === 'Escape' || input.wantsReview) {
+      event.preventDefault();
+      event.stopPropagation();
+      input.wantsReview = event.key !== 'Escape';
+      if (event.key === 'Escape') leaveEditor();
       return;
     }
-    event.preventDefault();
-    event.stopPropagation();
-    // The review has to wait, because it would lack the keys that were typed here.
-    input.wantsReview = event.key !== 'Escape';
-    if (event.key === 'Escape') leaveEditor();
+    if ((event.ctrlKey || event.metaKey) && !event.altKey && event.key.toLowerCase() === 'a')
+      input.selectsAll = true;
+    else if (/^(Arrow|Home|End|Page)/.test(event.key)) input.selectsAll = false;
+    // An empty area has no input event for these.
+    else if (/^(Backspace|Delete)$/.test(event.key) && !event.currentTarget.readOnly) onInput();
+    indentOnTab(event);
   };
-  return { collect, onKeyDown };
+  const onInput = (): void => {
+    if (current.current?.selectsAll) Object.assign(current.current, { selectsAll: false, replaces: true });
+  };
+  const onMouseDown = (event: MouseEvent): void => {
+    if (current.current !== undefined) current.current.selectsAll = false;
+    focusArea(event);
+  };
+  return { collect, onKeyDown, onInput, onMouseDown };
 }
 
 /** A hidden element would lose the focus only with the next frame, when no navigation is there to pass it on. */
@@ -105,5 +117,7 @@ function dropFocus(element: HTMLElement | null): void {
 function focusArea(event: MouseEvent): void {
   if (event.target instanceof HTMLTextAreaElement) return;
   event.preventDefault();
-  event.currentTarget.querySelector('textarea')?.focus();
+  const area = event.currentTarget.querySelector('textarea');
+  area?.focus();
+  area?.setSelectionRange(area.value.length, area.value.length);
 }
