@@ -113,7 +113,10 @@ export const page: Way = {
     },
     async (page, scene) => {
       await page.getByRole('dialog').getByLabel('File').setInputFiles(fileOf(scene));
-      await press(page, 'dialog:has([data-count=create]) [data-main]:enabled');
+      const confirm = 'dialog:has([data-count=create]) [data-main]:enabled';
+      await painted(page, confirm);
+      // A forced click can miss the button while the preview is being completed.
+      await page.locator(confirm).click();
       await painted(page, '[data-testid=toast] span', 'Import complete');
     },
   ),
