@@ -122,6 +122,22 @@ test('no page scrolls sideways or has a needless scrollbar at 1366 by 650 @ci', 
   expect(wrong).toEqual([]);
 });
 
+test('the long names of a group’s members do not make its table scroll sideways @ci', async ({
+  page,
+  vivarium,
+  other,
+}) => {
+  for (const path of ['/app', '/app/members']) await other.create(path);
+  for (const at of [1, 2, 3]) {
+    const name = encodeURIComponent(`dubbo://10.0.0.${at}:20880/shop.Orders?${'methods=pay&'.repeat(30)}`);
+    await other.create(`/app/members/${name}`, `10.0.0.${at}`, { mode: 'ephemeral' });
+  }
+  await page.setViewportSize(LAPTOP);
+  await vivarium.open(page, '/c/local/recipes/groups?path=/app/members');
+  await expect(page.getByRole('link', { name: /^dubbo:/ })).toHaveCount(3);
+  expect(await lastingScrollProblems(page)).toEqual([]);
+});
+
 test('a dialog that scrolls keeps its buttons in view, and shows their error @ci', async ({
   page,
   vivarium,

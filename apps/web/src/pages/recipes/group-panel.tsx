@@ -10,6 +10,9 @@ import type { RecipeViewProps } from './recipe-view-props.ts';
 import { SessionLink } from './session-link.tsx';
 import { valueText } from './value-text.ts';
 
+/** Longer names, such as Dubbo's URLs, are cut to the table's width. */
+const NAME_CHARS_MAX = 48;
+
 /** Shows the members of a group, and who joined and left. */
 export function GroupPanel({ facts, moment, hosts, tRecipe }: RecipeViewProps<GroupFacts>) {
   const strip = presenceStrip(facts, moment.nowMs);
@@ -29,6 +32,7 @@ export function GroupPanel({ facts, moment, hosts, tRecipe }: RecipeViewProps<Gr
               head: tRecipe('group.member'),
               value: ({ id }) => memberName(id).full,
               variant: 'mono',
+              ...(facts.members.some(({ id }) => id.length > NAME_CHARS_MAX) && { fit: 'fill' as const }),
               cell: ({ id, path }) => (
                 <ZnodeLink path={path} title={path}>
                   {memberName(id).full}
