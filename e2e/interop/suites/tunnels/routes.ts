@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
 import type { BackupsView } from '@vivarium/contract';
 import { installAdminServer } from '../../../harness/apache-versions.ts';
 import { freshDirectory, installApacheVersion } from '../../../harness/index.ts';
@@ -34,6 +35,8 @@ const COMMANDS: Record<string, (route: Route, folder: string) => Promise<unknown
   },
   cli: (route) => cli(route, ['create', `/${route.name}`, 'kept'], /Created/),
   async backup({ laptop, flags }, folder) {
+    // By default, Apache 3.9 refuses a snapshot within 300 ms of the last one.
+    await delay(400);
     const { stdout } = await laptop.expect(['backup', ...flags, '--to', folder, '--json'], 0, /verified/);
     assert.equal(JSON.parse(stdout).backup.source, 'admin');
   },
