@@ -286,8 +286,13 @@ test('keys after Ctrl+S do not reach the value while the code of the review load
   await expect(page.getByRole('dialog')).toBeHidden();
 });
 
-test('a double click on a leaf does not try to list its children @ci', async ({ page }) => {
+test('a double click on a leaf moves no row while its children are read @ci', async ({ page }) => {
+  await page.route(
+    ({ searchParams }) => searchParams.get('path') === '/o/b',
+    () => undefined,
+  );
+  const before = await row(page, '/o/c').boundingBox();
   await row(page, '/o/b').dblclick();
-  await expect(editor(page)).toContainText('value of b');
-  await expect(row(page, '/o/b')).not.toHaveAttribute('aria-expanded');
+  await expect(row(page, '/o/b')).toHaveAttribute('aria-expanded', 'true');
+  expect(await row(page, '/o/c').boundingBox()).toEqual(before);
 });

@@ -87,9 +87,7 @@ function Node({
           : onAction({ type: 'pick', path: row.path })
       }
       onContextMenu={isPast ? undefined : openMenu}
-      onDoubleClick={() =>
-        (isParent || row.open) && onAction({ type: row.open ? 'close' : 'open', path: row.path })
-      }
+      onDoubleClick={() => onAction({ type: row.open ? 'close' : 'open', path: row.path })}
     >
       <span
         className={css.toggle}

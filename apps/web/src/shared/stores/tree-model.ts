@@ -405,7 +405,8 @@ export class TreeModel {
       rows.push({ kind, path: node.path, depth: depth + 1, left, fault: node.fault });
     };
     if (node.fault !== null) note('fault', 0);
-    else if (node.names === null) note('loading', statOf(node)?.numChildren ?? 0);
+    else if (node.names === null && statOf(node)?.numChildren !== 0)
+      note('loading', statOf(node)?.numChildren ?? 0);
     const count = this.#kidsOf(node).length + unlistedOf(node);
     let at = 0;
     for (const child of this.#kidsOf(node)) {

@@ -66,8 +66,11 @@ describe('tree model', () => {
   });
 
   it('lists open folders, and rows that are still loading', () => {
+    reportStat(tree, '/a', stat(3));
     tree.open('/a');
-    expect(drawn()).toEqual(['/', '  a', '    (loading 0)', '  c', '  zookeeper']);
+    // A znode that is known to have no children gets no placeholder.
+    tree.open('/c');
+    expect(drawn()).toEqual(['/', '  a', '    (loading 3)', '  c', '  zookeeper']);
     tree.page(pageOf('/a', ['x'], 3, true), undefined, 0);
     expect(drawn()).toEqual(['/', '  a', '    x', '    (more 2)', '  c', '  zookeeper']);
     tree.page(pageOf('/a', ['y', 'z'], 3), 'x', 0);
