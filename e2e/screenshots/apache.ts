@@ -41,7 +41,7 @@ export async function takeOnApache(page: Page, capture: Capture): Promise<void> 
       await cluster.untilSettled();
     }
     await page
-      .getByText(/Client connections: \d+ before, \d+ at /)
+      .getByText(/Client connections: \d+ before the outage, \d+ after/)
       .first()
       .waitFor({ timeout: RECORDED_MS });
     await capture(page, 'rolling-restart', /became leader/);

@@ -42,7 +42,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'event.away': ({ took }) => `历时 ${took}`,
   'event.writes': ({ n }) => `${formatInteger(n)} 次写入`,
   'none.important': ({ time }) => `自 ${time} 以来没有重要事件。`,
-  'none.any': ({ time }) => `自 ${time} 以来，这里没有观测到变更。`,
+  'none.any': ({ time }) => `自 ${time} 以来，未发现变更。`,
   'none.open': '未发现变更。当前仅监听节点树中已打开的 znode。',
   'none.unwatched': 'Vivarium 目前没有 watch 整棵节点树。',
   gap: ({ span }) => `有 ${span}可能漏掉了变更`,

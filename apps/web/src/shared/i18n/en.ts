@@ -249,7 +249,8 @@ export const en = {
   'failover.by.poll': 'estimated by polling member status',
   'clients.before': ({ before }) => `Client connections: ${before} before`,
   'clients.now': ({ before, after }) => `Client connections: ${before} before, ${after} now`,
-  'clients.at': ({ before, after, time }) => `Client connections: ${before} before, ${after} at ${time}`,
+  'clients.at': ({ before, after, time }) =>
+    `Client connections: ${before} before the outage, ${after} after (at ${time})`,
   'clients.on': ({ n, names }) => `${formatInteger(n)} (on ${names})`,
   'clients.outage': ({ time }) => `outage at ${time}`,
   'clients.outageOf': ({ names, time }) => `outage of ${names} at ${time}`,

@@ -36,7 +36,7 @@ const TIME = formatTime(RECOVERY.asOfMs);
 
 it.each<[string, Partial<ClientRecoveryView>]>([
   ['Client connections: 30 before, 20 now.', {}],
-  [`Client connections: 30 before, 29 at ${TIME}.`, { after: 29, isFinal: true }],
+  [`Client connections: 30 before the outage, 29 after (at ${TIME}).`, { after: 29, isFinal: true }],
   ['Client connections: 30 before, 20 (on zk1, zk2) now.', { afterOn: ['zk1', 'zk2'] }],
   ['Client connections: 30 (on zk1) before, 20 now.', { beforeOn: ['zk1'] }],
   ['Client connections: 30 before.', { after: null }],

@@ -11,6 +11,7 @@ const COUNTED_MS = 4_000;
 /** A record stays open for at most this long after service resumes. */
 const OBSERVED_MS = 120_000;
 const TIME = '\\d\\d:\\d\\d:\\d\\d';
+const finalCount = (after: string): string => `before the outage, ${after} after \\(at ${TIME}\\)`;
 
 export const CLIENT_SCRIPTS = {
   'clients reconnect after a lost quorum': reconnectAfterLostQuorum,
@@ -43,7 +44,7 @@ async function reconnectAfterLostQuorum(stage: Stage): Promise<void> {
   await visitor.read(
     'What happened',
     summary,
-    says(`Client connections: 5[01] before, 5[01] (now|at ${TIME})`),
+    says(`Client connections: 5[01] (before, 5[01] now|${finalCount('5[01]')})`),
   );
   await visitor.open('');
   await visitor.read('Overview', visitor.heading, says('members are serving'));
@@ -59,8 +60,12 @@ async function scaleDownAfterRecovery(stage: Stage): Promise<void> {
   await members.stop(members.leader);
   await visitor.read('Failover', visitor.heading, says('is down'));
   const summary = visitor.page.getByTestId('failover-numbers');
-  await visitor.read('What happened', summary, says('Client connections: 5[01] before, 5[01] '));
-  await visitor.read('What happened', summary, says(`Client connections: 5[01] before, 5[01] at ${TIME}`));
+  await visitor.read(
+    'What happened',
+    summary,
+    says('Client connections: 5[01] before( the outage)?, 5[01] '),
+  );
+  await visitor.read('What happened', summary, says(`Client connections: 5[01] ${finalCount('5[01]')}`));
   const recorded = await summary.innerText();
   await kill(leaving);
   await visitor.read('Clients', visitor.page.getByTestId('client-total'), says('^Clients 4[01]$'));
@@ -87,7 +92,7 @@ async function killFollowerWithPinnedClients(stage: Stage): Promise<void> {
   await visitor.open('');
   await delay(OBSERVED_MS);
   const event = page.getByRole('main').getByText(/Client connections:/);
-  await visitor.read('Overview', event, says(`5[01] before, 3[01] at ${TIME}`));
+  await visitor.read('Overview', event, says(`5[01] ${finalCount('3[01]')}`));
   await kill(clients);
   await mend(stage);
 }
