@@ -4,6 +4,7 @@ on:
   push:
     branches: [main]
   pull_request:
+  workflow_call:
 
 permissions:
   contents: read
@@ -24,7 +25,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        # The oldest supported Node.js, that of apps/server/Dockerfile, and the newest.
+        # The oldest supported Node.js, and that of apps/server/Dockerfile.
         node: [20, 26]
     # The interop suites install Debian's packages, and create network namespaces and mounts.
     container:

@@ -14,6 +14,10 @@ defaults:
     shell: bash
 
 jobs:
+  # The release check leaves out most of what CI covers, and a tag does not start CI.
+  ci:
+    uses: ./.github/workflows/ci.yml
+
   gate:
     uses: ./.github/workflows/release-check.yml
 
@@ -93,7 +97,7 @@ jobs:
 
   release:
     if: github.ref_type == 'tag'
-    needs: [gate, archive, package, image]
+    needs: [ci, gate, archive, package, image]
     runs-on: ubuntu-latest
     timeout-minutes: 15
     permissions:

@@ -24,6 +24,14 @@ it('a release waits for the whole release check', () => {
   expect(steps).toContainEqual({ run: 'npm run release-check' });
 });
 
+it('a release waits for CI', () => {
+  const { jobs } = parse(text('.github/workflows/release.yml'));
+  expect(jobs.release.needs).toContain('ci');
+  const { on, jobs: called } = parse(text(jobs.ci.uses.replace('./', '')));
+  expect(on).toHaveProperty('workflow_call');
+  expect(called.all.steps).toContainEqual({ run: '.ci/run' });
+});
+
 it.each([
   ['scheduled', '--scheduled'],
   ['long', '--long'],

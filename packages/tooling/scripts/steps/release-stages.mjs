@@ -147,7 +147,7 @@ const DASHBOARD_STAGES = [
     runsAlone: true,
     fixed: slowTests('release-browser'),
   },
-  // CI runs these two on the oldest Node.js.
+  // CI runs these two as well.
   { name: 'stored data of earlier releases', blocksRelease: true, fixed: vitest('e2e/released/') },
   {
     name: 'safe defaults',
@@ -156,6 +156,11 @@ const DASHBOARD_STAGES = [
       ...['auth/access', 'main/guards', 'writes/acl', 'writes/guard'].map(
         (each) => `apps/server/test/${each}/`,
       ),
+      'apps/server/test/main/ensembles/guard-flags',
+      'apps/server/test/main/ensembles/shared-lock',
+      'apps/server/test/main/team/mistyped-guards',
+      'apps/server/test/writes/plans/prune',
+      'packages/host/test/admin/',
     ),
   },
   {
