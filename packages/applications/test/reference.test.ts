@@ -3,14 +3,14 @@ import { APPLICATIONS, type Application, productOf, secretsOf } from '../src/ind
 
 const ELECTOR = '`ActiveStandbyElectorLock` or `ActiveBreadCrumb`';
 
-/** The signs that each kind's `recognise` checks; completes "Vivarium recognizes it by a znode that has …". */
+/** The signs that each kind's `recognise` checks; completes "Its root has …". */
 const SIGNS: Readonly<Record<string, string>> = {
   kafka: '`brokers/ids`',
   clickhouse: 'two of `tables`, `task_queue/ddl` and a replicated table below it',
   solr: '`live_nodes`, and `collections` or `clusterstate.json`',
   hbase: '`rs`, and either `hbaseid` or both `splitWAL` and `backup-masters`',
   hdfs: `${ELECTOR} with the data of a NameNode`,
-  yarn: `${ELECTOR} with the data of a ResourceManager, or that lies in \`yarn-leader-election\` and has a leader latch`,
+  yarn: `${ELECTOR} with the data of a ResourceManager, or lies in \`yarn-leader-election\` and has a leader latch`,
   druid: '`internal-discovery`',
   flink:
     '`execution-plans` or `jobgraphs`, and one of `leader`, `leaderlatch`, `jobs` and `checkpoint-counter`',
@@ -20,7 +20,7 @@ const SIGNS: Readonly<Record<string, string>> = {
   helix: 'at least three of `IDEALSTATES`, `LIVEINSTANCES`, `EXTERNALVIEW` and `CONTROLLER`',
   storm: '`storms` and `nimbuses`',
   dubbo:
-    "Dubbo's interfaces or instances below it, or that is named `dubbo` and has `mapping`, `metadata` or `config/dubbo`",
+    "Dubbo's interfaces or instances below it, or is named `dubbo` and has `mapping`, `metadata` or `config/dubbo`",
   discovery: "services whose instances are registered in Curator's format, as Spring Cloud does",
   elasticjob: 'jobs as children, each with `config` and `servers`',
   group: 'at least three ephemeral children of different sessions, which are not sequential',
@@ -37,7 +37,7 @@ function sectionOf(application: Application): string {
   return `
 ## ${productOf(application).en}
 
-Vivarium recognizes it by a znode that has ${SIGNS[application.kind]}.
+Its root has ${SIGNS[application.kind]}.
 ${secrets === '' ? '' : `These paths hold secrets: ${secrets}.\n`}`;
 }
 
