@@ -56,7 +56,7 @@ export default defineConfig({
       { name: 'needs-linux', skip: system() !== 'linux' },
       // Signals, file modes, symbolic links, sh, and paths without backslashes.
       { name: 'needs-posix', skip: system() === 'win32' },
-      { name: 'release', description: 'runs only in the release check' },
+      { name: 'release', description: 'runs only in a stage of release-check' },
       { name: 'ci', description: 'runs in CI, but not in npm test' },
       { name: 'fuzz', description: 'a slow test with many random runs, which gets a process of its own' },
     ],

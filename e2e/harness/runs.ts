@@ -1,4 +1,4 @@
-/** Scales all random runs. `npm test` has the default, CI sets 1, and the release check more. */
+/** Scales all random runs. `npm test` has the default, CI sets 1, and a scheduled stage more. */
 const SCALE = Number(process.env.VIVARIUM_TEST_SCALE || 0.2);
 if (!(SCALE > 0)) throw new Error('VIVARIUM_TEST_SCALE: must be a number above 0');
 

@@ -86,7 +86,7 @@ const secondsSince = (ms: number): string => `${((performance.now() - ms) / 1_00
 export interface Suite {
   /** A part of a suite is called `SUITE: PART`, and either name selects it. */
   readonly name: string;
-  /** With `ci`, the short form runs in CI. With `release`, the suite runs only in the release check, or when it is named. */
+  /** With `ci`, the short form runs in CI. With `release`, the suite runs only in a stage of `release-check`, or when it is named. */
   readonly tag: 'ci' | 'release';
   /** Set if the form or the environment chooses none of its checks, so that it is not registered. */
   readonly isEmpty?: boolean;

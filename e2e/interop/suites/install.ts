@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { SHIPPED_NODE } from '../../../packages/tooling/scripts/steps/find-node.mjs';
 import { startChromium } from '../../harness/chromium.ts';
 import { freshDirectory, spawnGroup } from '../../harness/index.ts';
 import { expect, newPage } from '../../harness/page.ts';
@@ -52,7 +53,7 @@ export const installSuite: Suite = {
   },
 };
 
-/** Installs from the source in both ways, and beside Jest. Each takes long, so only the release check runs them. */
+/** Installs from the source in both ways, and beside Jest. Each takes long, so only a scheduled stage runs them. */
 export const npmStartSuite: Suite = {
   name: 'npm start',
   tag: 'release',
@@ -85,7 +86,7 @@ export const npmStartSuite: Suite = {
 async function installFromGit(npmMajor: number): Promise<void> {
   const folder = emptyProject(`npm-${npmMajor}`);
   // npm 12 does not run on Node.js 20.
-  const tools = [`npm@${npmMajor}`, `node-linux-${process.arch}@24`];
+  const tools = [`npm@${npmMajor}`, `node-linux-${process.arch}@${SHIPPED_NODE}`];
   await command('npm', ['install', '--engine-strict=false', ...tools], { cwd: folder });
   const env = {
     ...GIT_ENV,

@@ -33,7 +33,7 @@ function setUp() {
     const { status, stdout } = spawnSync(
       process.execPath,
       ['packages/tooling/scripts/release-check.mjs', ...args],
-      { cwd: clone.folder, env: { ...process.env, VIVARIUM_NODE_24: process.execPath }, encoding: 'utf8' },
+      { cwd: clone.folder, encoding: 'utf8' },
     );
     const ran = stdout.match(/(?<=^== )\w+(?=: started)/gm) ?? [];
     return { status, ran, verdict: stdout.trim().split('\n').at(-1), stdout };

@@ -18,7 +18,7 @@ import {
 import { type Dial, QuorumNet, type Seat } from './quorum-net.ts';
 import { Random } from './random.ts';
 
-/** Number of frames to fuzz with. Release checks set a higher number and another seed through the environment. */
+/** Number of frames to fuzz with. Long stages set a higher number and another seed through the environment. */
 const FRAMES = Number(process.env.VIVARIUM_STORM_FRAMES ?? runs(30_000));
 const FIRST_SEED = Number(process.env.VIVARIUM_STORM_SEED ?? 1);
 const FRAMES_PER_MEMBER = 2_000;

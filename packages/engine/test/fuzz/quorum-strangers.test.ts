@@ -8,7 +8,7 @@ import { anySid, garbage, greeting, learnerPacket, mutate, notificationFrame } f
 import { type Port, QuorumNet, type Seat } from './quorum-net.ts';
 import { Random } from './random.ts';
 
-/** Number of frames to send. Release checks use environment variables to raise this number and to change the seed. */
+/** Number of frames to send. Long stages use environment variables to raise this number and to change the seed. */
 const FRAMES = Number(process.env.VIVARIUM_STORM_FRAMES ?? runs(30_000));
 const FIRST_SEED = Number(process.env.VIVARIUM_STORM_SEED ?? 1);
 const FRAMES_PER_ENSEMBLE = 5_000;

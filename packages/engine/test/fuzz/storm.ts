@@ -2,7 +2,7 @@ import { expect } from 'vitest';
 import { runs } from '../../../../e2e/harness/runs.ts';
 import { FuzzedMember } from './fuzzed-member.ts';
 
-/** Number of frames to fuzz with. Release checks raise it, and change the seed, through the environment. */
+/** Number of frames to fuzz with. Long stages raise it, and change the seed, through the environment. */
 export const STORM_FRAMES = Number(process.env.VIVARIUM_STORM_FRAMES ?? runs(50_000));
 export const STORM_SEED = Number(process.env.VIVARIUM_STORM_SEED ?? 20_231);
 export const STORM_TIMEOUT_MS = 600_000;

@@ -17,7 +17,7 @@ import { seeded } from '../../seeded.ts';
 import { ApplicationBench } from './application-bench.ts';
 import { Kafka } from './kafka-cluster.ts';
 
-/** The release check sets a seed. It then also hides each znode alone, and adds the large trees. */
+/** A scheduled stage sets a seed. It then also hides each znode alone, and adds the large trees. */
 const IS_LONG = process.env.VIVARIUM_HEALTH_SEED !== undefined;
 const SEEDS = (IS_LONG ? [0, 1, 2] : [0]).map((at) => Number(process.env.VIVARIUM_HEALTH_SEED ?? 1) + at);
 /** Shortly after the trees were exported. */
