@@ -303,8 +303,8 @@ export const FAULT_TEXTS = {
     next: 'To limit the size of the whole tree, set max_memory_usage_soft_limit in its configuration.',
   },
   WRONG_NAME: {
-    meaning: 'The name you typed does not match.',
-    next: 'Type it exactly as it is shown.',
+    meaning: 'The confirming name is missing or does not match.',
+    next: 'Type “{about}” exactly. Scripts send it as typedName, or as name to unlock.',
   },
   EPHEMERALS_INSIDE: {
     meaning: 'The subtree contains ephemeral znodes owned by live sessions.',

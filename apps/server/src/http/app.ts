@@ -51,6 +51,7 @@ import { isVisit } from './session/refusal-page.ts';
 import { refuseVisit } from './session/refuse-visit.ts';
 import { installGuard, type RequestGuardDeps } from './session/request-guard.ts';
 import { signInRoutes } from './sign-in/sign-in-routes.ts';
+import { unknownRoute } from './unknown-route.ts';
 
 const SERVER_ROUTES = [ensemblesRoutes, meRoutes, accessRoutes];
 const ENSEMBLE_ROUTES = [
@@ -143,8 +144,8 @@ function prepare(app: FastifyInstance, deps: HookDeps, ensemble: string | null =
     const fault = explainRefusal(deps, ensemble, request, faultError.fault);
     return reply.code(faultError.status).header('cache-control', 'no-store').send(fault);
   });
-  app.setNotFoundHandler(() => {
-    throw apiError('NOT_FOUND');
+  app.setNotFoundHandler(({ url }) => {
+    throw unknownRoute(url);
   });
   installGuard(app, deps);
   app.addHook('onSend', async (request, reply) => {

@@ -81,6 +81,15 @@ describe('a server with two ensembles', () => {
     expect([await status('local'), await status('green'), await status('')]).toEqual([404, 404, 404]);
   });
 
+  it.each([
+    ['/api/c/local/guard', 'GET /api/server/ensembles'],
+    ['/api/c/red/txns', '/api/openapi.json'],
+    ['/api/tree/data', '/api/openapi.json'],
+  ])('tells a script that asks for %s to look at %s', async (path, list) => {
+    const answer = await send(`${base()}${path}`, { headers: { cookie: await signIn() } });
+    expect(answer.json()).toMatchObject({ code: 'NOT_FOUND', next: expect.stringContaining(list) });
+  });
+
   it('lists both with their state, and redirects / once only one is left', async () => {
     const headers = { cookie: await signIn() };
     const read = async () =>

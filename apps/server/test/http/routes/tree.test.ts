@@ -153,6 +153,16 @@ describe('reading znodes', () => {
     expect([invalid.status, invalid.json<Fault>().code]).toEqual([400, 'BADARGUMENTS']);
     expect((await get('/api/tree/node?path=/&more=1')).json<Fault>().code).toBe('BAD_REQUEST');
   });
+
+  it.each([
+    [{ guard: { isFinal: true } }, 'body.guard.isFinal is not a known field: remove it'],
+    [{ path: 7 }, 'body.path must be string'],
+    [{ data: undefined }, "body must have required property 'data'"],
+    [{ kind: 'eternal' }, 'body.kind is none of the allowed values'],
+  ])('name the invalid field of %j', async (fields, about) => {
+    const answer = await post('create', { path: '/invalid', data: '', kind: 'persistent', ...fields });
+    expect(answer.json()).toMatchObject({ code: 'BAD_REQUEST', about });
+  });
 });
 
 describe('writing znodes', () => {

@@ -95,6 +95,7 @@ describe('export and import', () => {
   it('refuse to write version 1', async () => {
     const sent = await asker.post('/api/transfer/export', { path: '/src/bytes', version: 1 });
     expect([sent.status, sent.json()]).toMatchObject([400, { code: 'BAD_REQUEST' }]);
+    expect(sent.json<Fault>().about).toBe('body.version must be 2');
   });
 
   it('restore a subtree under another root, with unusual names, and then find no difference', async () => {

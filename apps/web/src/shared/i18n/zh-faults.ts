@@ -259,7 +259,7 @@ export const zhFaults: Record<FaultCode, FaultText> = {
     meaning: 'ClickHouse Keeper 不支持配额。',
     next: '如需限制整棵树的大小，请在其配置中设置 max_memory_usage_soft_limit。',
   },
-  WRONG_NAME: { meaning: '输入的名称与要求的不一致。', next: '请按所示名称准确输入。' },
+  WRONG_NAME: { meaning: '用于确认的名称缺失或不一致。', next: '请准确输入“{about}”。' },
   EPHEMERALS_INSIDE: {
     meaning: '子树中有临时节点，它们所属的会话仍然存活。',
     next: '请确认将它们一并删除。删除后无法恢复。',
