@@ -27,15 +27,13 @@ export function guardLines(team: DeclaredTeam, ensemble: DeclaredEnsemble, twins
   const withChroot = (path: string): string => movedPath(path, '/', chroot ?? '/');
   const approver = writes.approver === 'person' ? 'a second person' : 'a second person or a token';
   const masks = [...mask, ...twins.mask.map(withChroot)];
-  const visible = visibleBeside(masks);
+  const visible = describeVisibleValues(masks);
   const rows = {
     'Safe mode': least === null ? `${mode}, unless changed in the dashboard` : `${mode} (${least.setting})`,
     Chroot: chroot ?? 'none',
     Protected: listed([ALWAYS_PROTECTED, ...writes.protect, ...twins.protect.map(withChroot)]),
     Masked: [listed(masks), maskSecrets ? 'application secrets' : ''].filter(Boolean).join(', ') || 'nothing',
-    ...(visible.length > 0 && {
-      Visible: `all other values in ${listed(visible)}, because * matches only one name`,
-    }),
+    ...(visible !== null && { Visible: visible }),
     Reason: writes.isReasonRequired ? 'required' : 'optional',
     Approval: writes.approval === 'none' ? 'none' : `by ${approver}, for subtrees`,
     Writers: writersOf(team, ensemble).join('; ') || 'nobody',
@@ -48,12 +46,14 @@ export function guardLines(team: DeclaredTeam, ensemble: DeclaredEnsemble, twins
   ];
 }
 
-/** Returns the subtrees of which the masks with a `*` hide only a part. */
-function visibleBeside(masks: readonly string[]): string[] {
-  return masks
+/** Names the subtrees of which the masks with a `*` hide only a part; null if there are none. */
+export function describeVisibleValues(masks: readonly string[]): string | null {
+  const tops = masks
     .filter(hasWildcards)
     .map((each) => each.slice(0, each.indexOf('/*')) || '/')
     .filter((top) => !masks.some((each) => isCoveredBy(top, each)));
+  if (tops.length === 0) return null;
+  return `all other values in ${listed(tops)}, because * matches only one name. To hide them, add ${listed(tops)} to mask.`;
 }
 
 /** Quotes unusual paths, so that one with a comma does not look like two. */

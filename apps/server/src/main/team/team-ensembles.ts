@@ -4,6 +4,7 @@ import { type ConnectedEnsemble, declaredEnsemble } from '../../source/connectio
 import { openConnected } from '../open-connected.ts';
 import type { DashboardServer } from '../server.ts';
 import type { TeamFile } from './team-file.ts';
+import { describeVisibleValues } from './guard-lines.ts';
 import { TwinSearch } from './twin-search.ts';
 
 export interface TeamEnsemblesOptions {
@@ -71,6 +72,8 @@ export class TeamEnsembles {
     const { name } = ensemble;
     const print = (line: string): void => logEvent('notice', { ensemble: name, text: line });
     const warn = (text: string): void => logEvent('config-warning', { ensemble: name, text });
+    const visible = describeVisibleValues(ensemble.mask);
+    if (visible !== null) print(`Visible: ${visible}`);
     server.setFailed(name, false);
     settings.setStartFault(name, null);
     try {

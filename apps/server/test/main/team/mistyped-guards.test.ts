@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import type { AccessPage, GuardView, NodeView } from '@vivarium/contract';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { rulesOfOne } from '../../../src/auth/access/rules.ts';
 import { protectedBelow } from '../../../src/base/chroot.ts';
 import { startDashboard } from '../../../src/main/start-dashboard.ts';
@@ -29,6 +29,17 @@ afterAll(() => served.close());
 
 const guardOf = async (token: string, ensemble: string): Promise<GuardView> =>
   (await served.as(token).get(`/api/c/${ensemble}/guard`)).json();
+
+it('says at startup which values a mask with a * leaves visible, and how to hide them', async () => {
+  const own = await serveFile(
+    'ensembles:\n  - { name: a, connect: MEMBER, mask: [/config/*/secrets] }\n',
+    [],
+  );
+  onTestFinished(() => own.close());
+  const text = expect.stringMatching(/^Visible: all other values in \/config, .* add \/config to mask\.$/);
+  expect(own.events).toContainEqual(expect.objectContaining({ event: 'notice', ensemble: 'a', text }));
+  expect(JSON.stringify(served.events)).not.toContain('Visible');
+});
 
 it('locks an ensemble whose tag is PROD in any letter case', async () => {
   expect(await guardOf('inside', 'lower')).toMatchObject({ mode: 'locked', tag: 'PROD' });
