@@ -18,6 +18,7 @@ export type PlanCount =
   | 'masked'
   | 'uncompared'
   | 'aclNeeded'
+  | 'aclIgnored'
   | 'remaining'
   | 'forbidden'
   | 'unticked'

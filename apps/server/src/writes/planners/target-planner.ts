@@ -190,6 +190,7 @@ export class TargetPlanner {
     const needs = { path, perms: Perms.create, of, acl, nodes: 1, bytes: data?.length ?? 0, undo };
     const warnings: PlanWarning[] = (await checks?.warningsOf(needs)) ?? [];
     if (isOpener) warnings.unshift('widerThanParent');
+    this.#countIgnoredAcl(node, wanted);
     if (this.#unmasks(node)) warnings.unshift('unmasked');
     if (ttlMs !== null && this.#options.isForeign) warnings.push('ttlUnverified');
     if (this.#options.kind === 'import') warnings.push(...(await syntaxWarningOf(path, null, data)));
@@ -226,6 +227,7 @@ export class TargetPlanner {
         current.acl !== null &&
         isSameAcl(acl, current.acl));
     const isKindSame = hasSameKind(node, current);
+    this.#countIgnoredAcl(node, current.acl);
     if (isDataSame && isAclSame && isKindSame) {
       this.#draft.addSame(path, contentOf(current.stat));
       return existing(current);
@@ -265,6 +267,12 @@ export class TargetPlanner {
     // The user may still choose not to overwrite, so children are judged by the narrower ACL.
     const narrower = widens ? current.acl : after;
     return { state: 'existing', acl: narrower, bound: narrower, possibleAcls: [current.acl, after] };
+  }
+
+  /** Counts a znode that gets or keeps an ACL other than the one in the source. */
+  #countIgnoredAcl({ acl }: WantedNode, actual: readonly AclView[] | null): void {
+    if (this.#options.keepsAcls === true && acl !== null && actual !== null && !isSameAcl(acl, actual))
+      this.#draft.report.add('aclIgnored');
   }
 
   /** Everybody sees the size of a value, so an empty one is no secret. */

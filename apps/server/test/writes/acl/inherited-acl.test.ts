@@ -65,17 +65,21 @@ it('gives a new znode and its missing parents the ACL of the nearest ancestor, a
 });
 
 it.each([
-  ['by default', {}, [OURS, OURS, OURS, OURS, SHARED]],
-  ['with keepAcls: false', { keepAcls: false }, [OPEN_ACL, OPEN_ACL, OPEN_ACL, PUBLIC, SHARED]],
-])('opens a znode in an import only if the request asks for that: %s', async (name, more, expected) => {
-  const { path: prod } = await zk.create(`/${name}`, 'old', { acl: OURS });
-  await zk.create(`${prod}/db`, 'old', { acl: OURS });
-  await team.now();
-  expect((await imported(staging, prod, more))[1].fault).toBeNull();
-  expect(await aclsOf(...['', '/db', '/open', '/public', '/shared'].map((end) => prod + end))).toEqual(
-    expected,
-  );
-});
+  ['by default', {}, [OURS, OURS, OURS, OURS, SHARED], 4],
+  ['with keepAcls: false', { keepAcls: false }, [OPEN_ACL, OPEN_ACL, OPEN_ACL, PUBLIC, SHARED], 0],
+])(
+  'opens a znode in an import only if the request asks for that: %s',
+  async (name, more, expected, ignored) => {
+    const { path: prod } = await zk.create(`/${name}`, 'old', { acl: OURS });
+    await zk.create(`${prod}/db`, 'old', { acl: OURS });
+    await team.now();
+    const [plan, job] = await imported(staging, prod, more);
+    expect([countOf(plan, 'aclIgnored'), job.fault]).toEqual([ignored, null]);
+    expect(await aclsOf(...['', '/db', '/open', '/public', '/shared'].map((end) => prod + end))).toEqual(
+      expected,
+    );
+  },
+);
 
 it('imports nothing below a parent whose ACL would lock Vivarium out, until an ACL is chosen', async () => {
   await zk.create('/locked', '', { acl: WITHOUT_ADMIN });

@@ -150,6 +150,7 @@ const IN_SENTENCES: readonly CountName[] = [
   'kindUnknown',
   'likelyContainers',
   'aclNeeded',
+  'aclIgnored',
   'quotasLeft',
   ...PLAN_WARNINGS,
 ];
