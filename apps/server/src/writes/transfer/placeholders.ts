@@ -48,7 +48,7 @@ export function checkPlaceholders(text: string, into: Findings, name: string, is
 
 /** Whether a line assigns a value in which a shell would replace a variable or a command. */
 function isExpandedByShell(line: string, isScript: boolean): boolean {
-  const [, exported, value = ''] = /^\s*(export\s+)?\w+=(.*)/.exec(line) ?? [];
+  const [, exported, value = ''] = /^\s*(export\s+)?[^\s=]+=(.*)/.exec(line) ?? [];
   if (exported === undefined && !isScript) return false;
   const active = value.replace(/\\.|'[^']*'|("(?:\\.|[^"\\])*")|\s#.*/g, (_, quoted = '') =>
     quoted.replace(/\\./g, ''),

@@ -8,7 +8,7 @@ import { FENCE, SPECIAL_SPACE_AT_EDGE, syntaxFault } from './syntax-fault.ts';
 type Property = ReturnType<typeof parseProperties>[number];
 
 /** A variable in a `.env` file, whose key Java would read as `export`. */
-const EXPORTED = /^[ \t]*export[ \t]+(\w+)=/;
+const EXPORTED = /^[ \t]*export[ \t]+([\p{L}\p{N}_./[\]-]+)=/u;
 const BEFORE_COMMENT = /^("[^"]*"|'[^']*'|[^\s"']*)[ \t]+#.*/;
 const BLANK_IN_KEY = /^\s*[^\s=:\\]+[ \t]+[^\s=:][^=:]*=/;
 /** A backslash that Java drops, or an escape that looks like a folder of Windows, as in `C:\new` or `.\temp`. */

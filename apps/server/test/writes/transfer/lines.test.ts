@@ -89,9 +89,11 @@ app/db/host=db1 # no comment`;
   );
 
   it('reads the variables of a .env file, and points out other keys of several words', async () => {
-    expect(await read('export HOST=db1 # ours\nexport  OPTS=a=b\nexport = yes\nmax size=5\n')).toMatchObject({
-      lines: ['/HOST = db1', '/OPTS = a=b', '/export = yes', '/max = size=5'],
-      notes: [{ code: 'BLANK_IN_KEY', line: 4, about: 'max', times: 1 }],
+    expect(
+      await read('export HOST=db1 # ours\nexport  OPTS=a=b\nexport = yes\nexport db.url-1=a:b\nmax size=5\n'),
+    ).toMatchObject({
+      lines: ['/HOST = db1', '/OPTS = a=b', '/export = yes', '/db.url-1 = a:b', '/max = size=5'],
+      notes: [{ code: 'BLANK_IN_KEY', line: 5, about: 'max', times: 1 }],
     });
   });
 
