@@ -150,6 +150,7 @@ it('vivarium cli reads commands from standard input and exits with 1 if one of t
   expect((await piped('get /absent\nquit\nget /piped\n')).code).toBe(1);
   const continued = await piped('get /absent\nget /piped\n');
   expect([continued.code, lastLine(continued)]).toEqual([1, 'x']);
+  expect(continued.stderr).toContain('Exiting with 1, because line 1 failed.');
   expect((await piped('get /absent\nls /\nquit\n')).code).toBe(1);
   expect((await piped('get /piped\nls /\n')).code).toBe(0);
 });

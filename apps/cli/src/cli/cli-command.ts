@@ -188,7 +188,7 @@ class CliSession {
 
   async #fromPipe(): Promise<void> {
     this.#output.printNote('Welcome to ZooKeeper!');
-    let hasFailed = false;
+    let failedLine: number | undefined;
     for await (const { number, text, error } of scriptLines(process.stdin)) {
       // A later line may delete what this one should have replaced.
       if (error !== null && (error.problem === 'zero' || usesLostCharacters(this.#shell.plan(text)))) {
@@ -199,10 +199,14 @@ class CliSession {
         break;
       }
       const outcome = await this.#shell.run(text);
-      hasFailed ||= outcome.exitCode !== 0 && !REMARK.test(text);
+      if (outcome.exitCode !== 0 && !REMARK.test(text)) failedLine ??= number;
       if (this.#ended(outcome)) break;
     }
-    if (hasFailed) this.#exitCode ||= 1;
+    if (failedLine === undefined || this.#exitCode !== 0) return;
+    process.stderr.write(
+      `Exiting with 1, because line ${failedLine} failed. If a command may fail, run it separately and ignore its exit code.\n`,
+    );
+    this.#exitCode = 1;
   }
 
   /** Prints a command's outcome. Returns whether the shell must exit. */
