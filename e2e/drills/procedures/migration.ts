@@ -66,12 +66,11 @@ async function copyAndCompare(source: Scene, destination: Scene): Promise<string
       tls: null,
       options: { adminPort: 0 },
     });
-    const local = api.at('local');
     const copy = { kind: 'copy', ensemble, path: '/app', target: '/copy' };
-    const plan = await local.job('/api/bulk/copy-plan', copy);
-    await local.job('/api/bulk/copy', { ...copy, plan: plan.id, guard: { reviewed: true } });
-    const { id } = await local.job('/api/transfer/compare', { path: '/copy', ensemble, otherPath: '/app' });
-    const { items } = await local.get<JobItems>('/api/jobs/items', { id });
+    const plan = await api.job('/api/bulk/copy-plan', copy);
+    await api.job('/api/bulk/copy', { ...copy, plan: plan.id, guard: { reviewed: true } });
+    const { id } = await api.job('/api/transfer/compare', { path: '/copy', ensemble, otherPath: '/app' });
+    const { items } = await api.get<JobItems>('/api/jobs/items', { id });
     return items.map(({ path, detail }) => `${path} ${detail}`);
   } finally {
     await vivarium.discard();

@@ -120,6 +120,11 @@ async function runJob({ asker, ensembleDir }: StrictServer, scenario: SettingsSc
   const rows = await asker.rows(plan.id);
   const named = rows.filter(({ warnings }) => warnings.some((each) => /undo/i.test(each)));
   expect(countOf(plan, 'undoable')).toBe(named.length === 0 ? 1 : 0);
+  if (scenario.kind === 'move' && !scenario.isBenign && countOf(plan, 'failed') > 0) {
+    expect((await asker.post(route, body)).json()).toMatchObject({ code: 'MOVE_INCOMPLETE' });
+    // Nothing is named, so the tree must be unchanged.
+    return { undoId: undefined, named: [] };
+  }
   const job = await asker.run(route, body);
   const isWritable = Object.values(scenario.wanted).every(({ data }) => data.length < scenario.maxBuffer);
   if (scenario.isBenign && isWritable)

@@ -121,6 +121,7 @@ export class Sweep {
       path: key.startsWith('GET') ? this.#paths : ['/', SECRET],
       paths: [this.#paths],
       under: ['/'],
+      parent: ['/', SECRET],
       otherPath: ['/open', SECRET],
       at: this.#moments,
       with: this.#moments.slice(-1),
@@ -168,7 +169,9 @@ export class Sweep {
       return { ...fields, listing: opened.json<{ id: string }>().id };
     }
     const shell = 'line' in fields ? { session: this.#learned.shell?.[0] ?? null } : {};
-    return schema?.properties?.guard === undefined ? fields : { ...fields, ...shell, guard: GUARD };
+    // Without this confirmation, a save is rejected before it reads the masked znode.
+    const guard = route === ROUTES.tree['POST /api/tree/set'] ? { ...GUARD, overwriteMasked: true } : GUARD;
+    return schema?.properties?.guard === undefined ? fields : { ...fields, ...shell, guard };
   }
 
   async #learn(asker: Asker, sent: Sent): Promise<void> {
