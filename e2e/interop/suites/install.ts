@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { SHIPPED_NODE } from '../../../packages/tooling/scripts/steps/find-node.mjs';
 import { startChromium } from '../../harness/chromium.ts';
 import { freshDirectory, spawnGroup } from '../../harness/index.ts';
 import { expect, newPage } from '../../harness/page.ts';
@@ -10,7 +9,7 @@ import type { Suite } from '../report.ts';
 import { example } from './documented-shell.ts';
 import { checkJest, checkLibrary } from './install-library.ts';
 import { typeTutorial } from './install-tutorial.ts';
-import { command, emptyProject, packed } from './packed.ts';
+import { command, emptyProject, installShippedNode, packed } from './packed.ts';
 
 const root = fileURLToPath(new URL('../../../', import.meta.url));
 /** They only build the page, but `npm start` installs no development dependencies. */
@@ -86,13 +85,8 @@ export const npmStartSuite: Suite = {
 async function installFromGit(npmMajor: number): Promise<void> {
   const folder = emptyProject(`npm-${npmMajor}`);
   // npm 12 does not run on Node.js 20.
-  const tools = [`npm@${npmMajor}`, `node-linux-${process.arch}@${SHIPPED_NODE}`];
-  await command('npm', ['install', '--engine-strict=false', ...tools], { cwd: folder });
-  const env = {
-    ...GIT_ENV,
-    PATH: `${folder}/node_modules/.bin:${process.env.PATH}`,
-    npm_config_prefix: folder,
-  };
+  const PATH = await installShippedNode(folder, `npm@${npmMajor}`);
+  const env = { ...GIT_ENV, PATH, npm_config_prefix: folder };
   const lines = example('guide/install.md', 'git+file').replace('/path/to/clone', root.slice(0, -1));
   const { stdout } = await command('sh', ['-ec', `npm --version\n${lines}`], {
     cwd: folder,

@@ -1,6 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { SHIPPED_NODE } from '../../../packages/tooling/scripts/steps/find-node.mjs';
 import { freshDirectory, type RunOptions, run } from '../../harness/index.ts';
 
 const root = fileURLToPath(new URL('../../../', import.meta.url));
@@ -18,6 +19,16 @@ export function emptyProject(label: string): string {
   const folder = freshDirectory(label);
   writeFileSync(join(folder, 'package.json'), '{ "private": true, "type": "module" }\n');
   return folder;
+}
+
+/** Installs the shipped Node.js as nodejs.org builds it, and further `tools`. Returns a PATH that finds them first. */
+export async function installShippedNode(folder: string, ...tools: string[]): Promise<string> {
+  const packages = [...tools, `node-linux-${process.arch}@${SHIPPED_NODE}`];
+  await command('npm', ['install', '--engine-strict=false', ...packages], {
+    cwd: folder,
+    timeoutMs: 600_000,
+  });
+  return `${folder}/node_modules/.bin:${process.env.PATH}`;
 }
 
 export async function command(

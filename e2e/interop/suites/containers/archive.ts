@@ -5,7 +5,7 @@ import { freshDirectory } from '../../../harness/index.ts';
 import { expect } from '../../../harness/page.ts';
 import type { SuiteReport } from '../../report.ts';
 import { example } from '../documented-shell.ts';
-import { command } from '../packed.ts';
+import { command, emptyProject, installShippedNode } from '../packed.ts';
 import { MEMBER_HOSTS, startApache, startApacheEnsemble } from './apache.ts';
 import { type Engine, ROOT } from './engine.ts';
 import { checkMainUses, open, PASSWORD, signIn, signInAsAdmin } from './main-uses.ts';
@@ -22,7 +22,9 @@ const inArchive = (script: string, flags = ''): string =>
 export async function checkArchive(report: SuiteReport, engine: Engine, browser: Browser): Promise<void> {
   const folder = freshDirectory('archive');
   const args = ['run', 'package', '--', '--archive', '--pack-destination', folder];
-  const { stdout } = await command('npm', args, { cwd: ROOT, timeoutMs: 600_000 });
+  // The running Node.js may lack its license or need shared libraries, and then cannot be packed.
+  const env = { PATH: await installShippedNode(emptyProject('node')) };
+  const { stdout } = await command('npm', args, { cwd: ROOT, env, timeoutMs: 600_000 });
   const [name] = /^vivarium-.*\.tar\.gz$/m.exec(stdout)!;
   const steps = example('guide/install.md', 'tar -xzf').replaceAll('x64', process.arch).trim();
   // The container stands for a plain host, so it lacks the variable that Podman sets.
@@ -35,9 +37,7 @@ export async function checkArchive(report: SuiteReport, engine: Engine, browser:
   await start(steps);
   const page = await signIn(engine, browser, LOGS);
   const megabytes = (statSync(join(folder, name)).size / 1e6).toFixed(1);
-  report.note(
-    `${name} with Node.js ${process.version}: ${megabytes} MB, ${await secondsToAddress(engine)} s from unpacking to the address`,
-  );
+  report.note(`${name}: ${megabytes} MB, ${await secondsToAddress(engine)} s from unpacking to the address`);
   await report.check('archive: its host has no Node.js and no route outside', async () => {
     expect(await engine.shell(inArchive('command -v node npm || echo none'))).toBe('none\n');
     expect(await engine.shell('ip route show default')).toBe('');
