@@ -98,7 +98,7 @@ test('the demo is complete when its page opens after Vivarium was killed @releas
 });
 
 for (const isBusy of [false, true])
-  test(`the demo shows no problem for 10 minutes${isBusy ? ' beside a busy loop' : ''}, and recovers from a failover @release`, async ({
+  test(`the demo shows no problem for 10 minutes${isBusy ? ' beside a busy loop' : ''}, and recovers from a failover @soak`, async ({
     page,
   }) => {
     test.setTimeout(15 * MINUTE_MS);

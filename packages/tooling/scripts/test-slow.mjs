@@ -8,7 +8,7 @@ import { projects, runBrowserTests, runUnitTests } from './steps/test-runners.mj
 
 const PROJECTS = ['fuzz', 'servers', 'sim'];
 const CI_STAGES = [...PROJECTS, 'browser'];
-const STAGES = [...CI_STAGES, 'release', 'release-browser'];
+const STAGES = [...CI_STAGES, 'release', 'release-browser', 'soak-browser'];
 const RELEASE_TAG = /@module-tag release|tags:.*'release'/;
 /** These tests wait for timeouts more often than those of `npm test`. The harness has ports for 11 workers. */
 const WORKERS = `--maxWorkers=${Math.min(availableParallelism() + 2, 11)}`;
@@ -31,5 +31,6 @@ if (chosen.length > 0) await runUnitTests(tally, [...projects(...chosen), '--tag
 if (stages.includes('release'))
   await runUnitTests(tally, ['--tagsFilter=release', ...unitTests(RELEASE_TAG).flat()]);
 for (const stage of stages)
-  if (stage === 'browser' || stage === 'release-browser') await runBrowserTests(tally, stage);
+  if (stage === 'browser' || stage === 'release-browser' || stage === 'soak-browser')
+    await runBrowserTests(tally, stage);
 tally.close();

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { STAGES } from '../scripts/steps/release-stages.mjs';
 import { files, text } from './sources.ts';
 
 const slow = files.filter(
@@ -8,6 +9,13 @@ const slow = files.filter(
 it('runs each stage in CI, and none twice', () => {
   const run = [...text('.ci/run').matchAll(/test:slow -- (.+)/g)].flatMap(([, stages]) => stages!.split(' '));
   expect(run.sort()).toEqual(['browser', 'fuzz', 'servers', 'sim']);
+});
+
+it('runs the browser tests of each tag in a stage', () => {
+  const titles = files.filter((file) => /^e2e\/browser\/.*\.spec\.ts$/.test(file)).map(text);
+  const tags = new Set(titles.join().match(/(?<= @)(?!needs-)[\w-]+(?=( @[\w-]+)*['`],)/g));
+  const staged = STAGES.flatMap((stage) => stage.arguments(1)).filter((word) => word.endsWith('-browser'));
+  expect([...tags].sort()).toEqual(['ci', ...staged.map((word) => word.replace('-browser', ''))].sort());
 });
 
 it('has fuzzers and tests of the release check only in files that `npm test` leaves out', () => {

@@ -147,6 +147,7 @@ const DASHBOARD_STAGES = [
     runsAlone: true,
     fixed: slowTests('release-browser'),
   },
+  { name: 'ten minutes of the demo in a browser', runsAlone: true, fixed: slowTests('soak-browser') },
   // CI runs these two as well.
   { name: 'stored data of earlier releases', blocksRelease: true, fixed: vitest('e2e/released/') },
   {

@@ -75,15 +75,16 @@ export async function runVitest(tally, args, env) {
   tally.addReport('vitest', report, code);
 }
 
-const UNTAGGED = /^ *test\((?!.*@(?:ci|release))/m;
+const UNTAGGED = /^ *test\((?!.*@(?:ci|release|soak))/m;
 /** @param {string} tag */
 const tagged = (tag) => [`--grep=${tag}`, ...testsIn('e2e/browser', new RegExp(tag))];
 
 /** Selects the browser tests of each stage by the tags in their titles. */
 const BROWSER_STAGES = {
-  journeys: () => ['--grep-invert=@ci|@release', ...testsIn('e2e/browser', UNTAGGED)],
+  journeys: () => ['--grep-invert=@ci|@release|@soak', ...testsIn('e2e/browser', UNTAGGED)],
   browser: () => tagged('@ci'),
   'release-browser': () => tagged('@release'),
+  'soak-browser': () => tagged('@soak'),
 };
 
 /**
