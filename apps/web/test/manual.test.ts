@@ -38,6 +38,13 @@ it.each([
   await expect(renewed).toMatchFileSnapshot(file);
 });
 
+it('shows no Markdown for bold text, which a Chinese label that ends in punctuation can cause', () => {
+  const unrendered = [...files]
+    .filter(([name]) => name.endsWith('.html'))
+    .filter(([, html]) => `${html}`.replace(/<code[\s\S]*?<\/code>/g, '').includes('**'));
+  expect(unrendered.map(([name]) => name)).toEqual([]);
+});
+
 it('lists every page in the table of contents', () => {
   const tables = `${formatContentsTable(pages, 'en')}${formatContentsTable(pages, 'zh')}`;
   const unlisted = pages.filter(

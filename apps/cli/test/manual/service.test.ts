@@ -37,6 +37,12 @@ it('has a systemd unit in the manual that systemd-analyze accepts', async () => 
   expect(await run('systemd-analyze', ['verify', file])).toEqual({ code: 0, stdout: '', stderr: '' });
 });
 
+it('restarts a service that a reload ends before Node.js has started', () => {
+  // systemd counts death by SIGHUP as a clean exit, which `on-failure` does not restart.
+  expect(getSetting('ExecReload')).toContain('-HUP');
+  expect(getSetting('RestartForceExitStatus')).toBe('SIGHUP');
+});
+
 it('has the same systemd unit and settings in the Chinese manual', () => {
   expect(blocksOf('docs/zh/running.md', 'ini')).toEqual([unit]);
   expect(blocksOf('docs/zh/running.md', 'yaml')).toEqual([settings]);

@@ -34,7 +34,7 @@ export function healthFamilies(
     ]),
     gauge(
       'findings',
-      'Findings that are neither muted nor symptoms, by level.',
+      'Findings that are neither muted nor symptoms, by level: now (Critical), soon (Warning) or advice.',
       (['now', 'soon', 'advice'] as const).map((level) => ({ labels: { level }, value: verdict[level] })),
     ),
     gauge('finding', 'Findings by rule and subject.', counted(all)),

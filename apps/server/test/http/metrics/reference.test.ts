@@ -13,7 +13,7 @@ import { EnsembleViewModel } from '../../../src/source/ensemble/views/view-model
 
 const INTRO = `# Prometheus metrics
 
-This list is generated from the source. To read the metrics, [sign in](http-api.md#a-session-for-a-program) and request \`GET /metrics\`:
+To read the metrics, [sign in](http-api.md#a-session-for-a-program) and request \`GET /metrics\`:
 
 \`\`\`console
 curl -s -b cookies http://127.0.0.1:8080/metrics
