@@ -3,7 +3,7 @@ import { freePort } from '../../harness/index.ts';
 import { until } from '../../harness/until.ts';
 import { type Driver, fromFix } from '../driver.ts';
 
-const VERSION = '3.3.4';
+const VERSION = '3.3.7';
 
 export const dubbo: Driver = {
   kind: 'dubbo',
