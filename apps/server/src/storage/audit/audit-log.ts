@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import type { JsonObject } from '@vivarium/base';
 import type { ControlOp, GuardOp, JobKind, WriteOp } from '@vivarium/contract';
-import { FaultError } from '../../base/faults.ts';
+import { apiError, FaultError } from '../../base/faults.ts';
 import { SerialQueue } from '../../base/serial-queue.ts';
 import { readBack } from '../files/whole-lines.ts';
 import { AppendFile } from './append-file.ts';
@@ -252,6 +252,7 @@ class AuditWriter {
   readonly #wallMs: () => number;
   #month: string | null;
   #file: AppendFile | null = null;
+  #isClosed = false;
   #last: string;
   #seq: number;
   readonly #endFile: ChainEndFile;
@@ -363,8 +364,12 @@ class AuditWriter {
   async close(): Promise<void> {
     await this.#queue.settled();
     await this.syncEnd();
+    await this.#queue.run(async () => {
+      this.#isClosed = true;
+      await this.#file?.close();
+      this.#file = null;
+    });
     await this.#endFile.settled();
-    await this.#file?.close();
   }
 
   append(entries: readonly AuditedAction[]): Promise<number> {
@@ -388,6 +393,8 @@ class AuditWriter {
    * files stay in order.
    */
   async #ready(): Promise<AppendFile> {
+    // A request can outlast the shutdown, after which another process may own the log.
+    if (this.#isClosed) throw apiError('AUDIT_FAILED');
     const now = new Date(this.#wallMs()).toISOString().slice(0, 7);
     const month = this.#month === null || now > this.#month ? now : this.#month;
     const path = monthFile(this.path, month);

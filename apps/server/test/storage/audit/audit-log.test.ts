@@ -37,6 +37,19 @@ beforeEach(async () => {
 afterEach(() => rm(dir, { recursive: true }));
 
 describe('audit log', () => {
+  // A reopened file would leak its handle, and another process may own the directory by then.
+  it('rejects a write that arrives after it was closed, and leaves its file alone', async () => {
+    const log = await AuditLog.open(path, () => DECEMBER);
+    const seq = await log.begin([entry('/a')], about);
+    await log.close();
+    const closed = await readFile(december, 'utf8');
+    await expect(log.begin([entry('/b')], about)).rejects.toThrow('AUDIT_FAILED');
+    await expect(log.check()).rejects.toThrow('AUDIT_FAILED');
+    await log.end([[seq, 'ok']]);
+    await log.close();
+    expect(await readFile(december, 'utf8')).toBe(closed);
+  });
+
   it('stores a record on disk before `begin` resolves, readable by its owner only', {
     tags: ['needs-posix'],
   }, async () => {
