@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { STAGES, stagesNamed } from '../scripts/steps/release-stages.mjs';
+import { unitsOf } from '../scripts/steps/release-units.mjs';
 
 const fixed = STAGES.filter(({ group }) => group !== 'long');
 
@@ -8,6 +9,11 @@ it('the fixed stages run each command once, and have no soak', () => {
   expect(new Set(commands).size).toBe(commands.length);
   expect(fixed.filter(({ units }) => units !== 1)).toEqual([]);
   expect(commands.filter((command) => /"(soak|memory|recipes)"/.test(command))).toEqual([]);
+});
+
+it('the release check starts its longest stage as soon as the browser tests leave it a lane', () => {
+  const names = unitsOf(STAGES.filter(({ group }) => group === 'release')).map(({ stage }) => stage.name);
+  expect(names.slice(0, 2)).toEqual(['browser tests beyond those of CI', 'mixed ensembles, leaders killed']);
 });
 
 it.each([false, true])('--only finds each stage once by its name, with --long: %s', (isLong) => {

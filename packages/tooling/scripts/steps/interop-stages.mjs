@@ -144,7 +144,12 @@ export const SERVER_SUITES = [
     fixed: longForm('kill -9'),
     long: { ...longForm('kill -9'), units: 5 },
   },
-  { name: 'mixed ensembles, leaders killed', blocksRelease: true, fixed: longForm('mixed ensembles') },
+  {
+    name: 'mixed ensembles, leaders killed',
+    blocksRelease: true,
+    startsEarly: true,
+    fixed: longForm('mixed ensembles'),
+  },
   { name: 'real processes, faults under load', ...bothForms('ensemble faults') },
   ...['rolling replacement', 'rolling replacement 3.4'].map((name) => ({ name, ...bothForms(name) })),
   { name: 'our client over restarts of its server', ...bothForms('client restarts') },

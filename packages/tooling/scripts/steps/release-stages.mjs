@@ -269,9 +269,10 @@ const HALVES = [
 
 /** @type {Stage[]} */
 export const STAGES = HALVES.flatMap(([half, stages]) =>
-  stages.flatMap(({ name, runsAlone = false, blocksRelease, fixed, long }) => {
+  stages.flatMap(({ name, runsAlone = false, startsEarly = false, blocksRelease, fixed, long }) => {
     /** @type {(group: Stage['group'], form?: Form) => Stage[]} */
-    const inForm = (group, form) => (form ? [{ name, half, runsAlone, group, units: 1, ...form }] : []);
+    const inForm = (group, form) =>
+      form ? [{ name, half, runsAlone, startsEarly, group, units: 1, ...form }] : [];
     return [...inForm(blocksRelease ? 'release' : 'scheduled', fixed), ...inForm('long', long)];
   }),
 );

@@ -11,6 +11,8 @@ export interface StageDefinition {
   readonly name: string;
   /** Set if the stage grades times, or needs all cores. */
   readonly runsAlone?: boolean;
+  /** Set if the stage takes long but mostly waits, so that it runs beside the others instead of after them. */
+  readonly startsEarly?: boolean;
   /** Set if a release waits for its fixed form. All other forms run on a schedule. */
   readonly blocksRelease?: boolean;
   readonly fixed?: Form;
@@ -18,7 +20,7 @@ export interface StageDefinition {
 }
 
 /** A stage in one of its two forms. */
-export interface Stage extends Form, Pick<StageDefinition, 'name' | 'runsAlone'> {
+export interface Stage extends Form, Pick<StageDefinition, 'name' | 'runsAlone' | 'startsEarly'> {
   /** The dashboard's stages run on the Node.js that it ships with. The server's also cover the whole package. */
   readonly half: 'dashboard' | 'server';
   readonly group: 'release' | 'scheduled' | 'long';

@@ -16,7 +16,10 @@ const INCOMPLETE = 3;
  * @returns {Unit[]}
  */
 export function unitsOf(stages) {
-  return [...stages.filter((each) => each.runsAlone), ...stages.filter((each) => !each.runsAlone)]
+  /** @param {Stage} stage */
+  const rankOf = ({ runsAlone, startsEarly }) => (runsAlone ? 0 : 2 - Number(startsEarly === true));
+  return stages
+    .toSorted((a, b) => rankOf(a) - rankOf(b))
     .flatMap((stage) => Array.from({ length: stage.units }, (_, at) => ({ stage, share: at / stage.units })))
     .sort((a, b) => a.share - b.share)
     .map(({ stage }) => ({ stage, seed: stage.group === 'long' ? randomInt(SEED_MAX) : FIXED_SEED }));
