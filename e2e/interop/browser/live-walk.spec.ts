@@ -111,11 +111,9 @@ for (const [version, inRelease] of [
       tls: null,
       options: { adminPort: 0 },
     });
+    const urls = [await vivarium.pageUrl('/c/local'), `${vivarium.origin}/c/second`];
     const site: WalkSite = {
-      ensembles: ['local', 'second'].map((name, at) => ({
-        url: `${vivarium.origin}/c/${name}`,
-        client: clients[at]!,
-      })),
+      ensembles: urls.map((url, at) => ({ url, client: clients[at]! })),
       async killLeader() {
         const { server } = await ensemble.untilLed();
         await server.kill();
