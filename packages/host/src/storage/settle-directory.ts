@@ -66,10 +66,13 @@ async function cutTail(directory: string, { logs, lastZxid }: Recovered): Promis
   for (const name of remove) await rm(path.join(directory, name));
   if (last === null) return tails;
   const handle = await open(path.join(directory, last.name), 'r+');
-  if (last.validBytes < last.sizeBytes) await handle.truncate(last.validBytes);
-  // The recovered log may exist only in the page cache. Fsync it before serving its data or appending to it.
-  await handle.sync();
-  await handle.close();
+  try {
+    if (last.validBytes < last.sizeBytes) await handle.truncate(last.validBytes);
+    // The recovered log may exist only in the page cache. Fsync it before serving its data or appending to it.
+    await handle.sync();
+  } finally {
+    await handle.close();
+  }
   return tails;
 }
 

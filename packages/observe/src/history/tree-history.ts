@@ -194,6 +194,8 @@ export class TreeHistory extends HistoryReader {
   async close(): Promise<void> {
     this.later(() => this.endFile());
     await this.tail;
+    // A fault skips all later tasks, and it was reported when it occurred.
+    await this.endFile().catch(nullIfSystemError);
   }
 
   private later(run: () => Promise<void>): void {
@@ -237,8 +239,7 @@ export class TreeHistory extends HistoryReader {
   /** Appends to the current log, and returns its size. */
   private async write({ from, bytes }: Batch): Promise<number> {
     if (!this.hasSnapshot) await this.writeFirst();
-    this.file ??= await this.begin(from);
-    const { file } = this;
+    const file = this.file ?? (await this.begin(from));
     await file.handle.appendFile(bytes);
     file.bytes += bytes.length;
     return file.bytes;
@@ -249,8 +250,10 @@ export class TreeHistory extends HistoryReader {
     const handle = await open(join(this.directory, name), 'w', 0o600);
     const header = new ByteWriter(FILE_HEADER_BYTES);
     fileHeader.write(header, { magic: LOG_MAGIC, version: 2, dbId: 0 });
+    // Keep the file before writing to it, so that `close` finds it if the disk is full.
+    this.file = { handle, name, bytes: FILE_HEADER_BYTES };
     await handle.appendFile(header.copy());
-    return { handle, name, bytes: FILE_HEADER_BYTES };
+    return this.file;
   }
 
   private async endFile(): Promise<void> {

@@ -1,9 +1,18 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
+import {
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  truncateSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { DataTree, treeDigest } from '@vivarium/engine';
+import { DataTree, logName, treeDigest } from '@vivarium/engine';
 import { type Acl, ZERO_ZXID, type Zxid } from '@vivarium/jute';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { openFilesBelow } from '../../../../e2e/harness/open-files.ts';
 import { nodeChanges, TreeHistory, TreeReplica } from '../../src/index.ts';
 import { CLOSED, Entries, OPEN } from '../entries.ts';
 
@@ -166,5 +175,49 @@ describe('queries of a history', () => {
     expect(changes.map(({ isHidden }) => isHidden)).toEqual(hidden);
     expect(changes.filter(({ isHidden }) => isHidden).every(({ data }) => data === null)).toBe(true);
     await history.close();
+  });
+});
+
+// Node.js ends the process when it collects an open file.
+describe('after a fault', { tags: ['needs-linux'] }, () => {
+  async function untilFault(prepare: (zxid: Zxid) => void, data: string) {
+    const faults: unknown[] = [];
+    const onFault = (reason: unknown) => faults.push(reason);
+    const history = await TreeHistory.open({
+      directory,
+      hashSeed: 1,
+      wallMs: () => 0,
+      onFault,
+      onDamaged: () => undefined,
+    });
+    const [replica, entries] = [new TreeReplica(history.recovered), new Entries()];
+    const take = ({ zxid, entry }: { zxid: Zxid; entry: Uint8Array }): void => {
+      replica.apply(zxid, entry);
+      history.append(zxid, entry, replica);
+    };
+    const first = entries.create('/a', 'one');
+    prepare(first.zxid);
+    take(first);
+    await expect
+      .poll(() => faults.length + openFilesBelow(join(directory, 'version-2', 'log')).length)
+      .toBe(1);
+    const large = entries.set('/a', data, 1);
+    for (let count = 0; faults.length === 0 && count < 300; count++)
+      history.append(large.zxid, large.entry, replica);
+    await history.close();
+    return faults;
+  }
+
+  it('leaves no file open if the disk was full when a log began', async () => {
+    const fill = (zxid: Zxid) => symlinkSync('/dev/full', join(directory, 'version-2', logName(zxid)));
+    expect(await untilFault(fill, '')).toMatchObject([{ code: 'historyFailed' }]);
+    expect(openFilesBelow('/dev/full')).toEqual([]);
+  });
+
+  it('leaves no file open if the disk could not keep up', async () => {
+    expect(await untilFault(() => undefined, 'x'.repeat(1_000_000))).toMatchObject([
+      { code: 'historyTooSlow' },
+    ]);
+    expect(openFilesBelow(directory)).toEqual([]);
   });
 });

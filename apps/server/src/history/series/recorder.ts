@@ -41,6 +41,7 @@ export class Recorder {
   /** Open metrics files. The key is the member's name, because its id may only become known later. */
   readonly #files = new Map<string, Promise<RingFile | null>>();
   #fault = '';
+  #isClosed = false;
 
   constructor(options: RecorderOptions) {
     this.#options = options;
@@ -70,6 +71,7 @@ export class Recorder {
   }
 
   async close(): Promise<void> {
+    this.#isClosed = true;
     const files = await Promise.all(this.#files.values());
     this.#files.clear();
     await Promise.all(files.map((file) => file?.close()));
@@ -87,6 +89,8 @@ export class Recorder {
   }
 
   #fileOf(name: string): Promise<RingFile | null> {
+    // A query can outlast its ensemble, and nothing would close the file.
+    if (this.#isClosed) return Promise.resolve(null);
     const found = this.#files.get(name) ?? this.#open(name);
     this.#files.set(name, found);
     return found;

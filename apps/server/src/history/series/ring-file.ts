@@ -1,4 +1,4 @@
-import { type FileHandle, open } from 'node:fs/promises';
+import { type FileHandle, open, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { makeFolder, rename } from '@vivarium/platform';
 import { asidePath, reportProblem } from '../../storage/files/data-file.ts';
@@ -67,14 +67,28 @@ export class RingFile {
       throw error;
     });
     if (fileHandle !== null) {
-      const sinceMs = sinceOf((await fileHandle.read(Buffer.alloc(HEADER_BYTES), 0, HEADER_BYTES, 0)).buffer);
-      if (sinceMs !== null) return await new RingFile(fileHandle, sinceMs).#resume(nowMs);
-      await fileHandle.close();
+      let resumed: RingFile | undefined;
+      try {
+        const sinceMs = sinceOf(
+          (await fileHandle.read(Buffer.alloc(HEADER_BYTES), 0, HEADER_BYTES, 0)).buffer,
+        );
+        if (sinceMs !== null) resumed = await new RingFile(fileHandle, sinceMs).#resume(nowMs);
+      } finally {
+        if (resumed === undefined) await fileHandle.close();
+      }
+      if (resumed !== undefined) return resumed;
       reportProblem(file, 'damaged');
       await rename(file, asidePath(file));
     }
     const handle = await open(file, 'wx+', 0o600);
-    await handle.write(headerOf(nowMs), 0, HEADER_BYTES, 0);
+    try {
+      await handle.write(headerOf(nowMs), 0, HEADER_BYTES, 0);
+    } catch (error) {
+      await handle.close();
+      // The next attempt would report the empty file as corrupt.
+      await rm(file, { force: true });
+      throw error;
+    }
     return new RingFile(handle, nowMs);
   }
 

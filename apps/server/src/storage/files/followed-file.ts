@@ -87,7 +87,12 @@ export class FollowedFile {
     }
     if (this.#file === null) {
       const handle = await open(path, 'r');
-      this.#file = { handle, inode: (await handle.stat()).ino };
+      try {
+        this.#file = { handle, inode: (await handle.stat()).ino };
+      } catch (error) {
+        await handle.close();
+        throw error;
+      }
     }
     if (size < this.#at) this.#start(0);
     if (size - this.#at > tailBytes) this.#start(size - tailBytes);

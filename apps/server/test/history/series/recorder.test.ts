@@ -1,11 +1,12 @@
 // @module-tag ci
-import { mkdir, mkdtemp, readdir, rm, stat, truncate, utimes, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtemp, readdir, rm, stat, symlink, truncate, utimes, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '@vivarium/timeline';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import { openFilesBelow } from '../../../../../e2e/harness/open-files.ts';
 import { SERIES } from '../../../src/history/series/member-sample.ts';
 import { dropUnused, Recorder } from '../../../src/history/series/recorder.ts';
 import { onFileProblem } from '../../../src/storage/files/data-file.ts';
@@ -158,5 +159,28 @@ describe('Recorder', () => {
     await utimes(join(dir, 'new.ring'), START_MS / 1_000, START_MS / 1_000);
     await dropUnused(dir, START_MS + DAY_MS);
     expect(await readdir(dir)).toEqual(['new.ring']);
+  });
+});
+
+// Node.js ends the process when it collects an open file.
+describe('open files', { tags: ['needs-linux'] }, () => {
+  it('opens none for a query that arrives after the recorder was closed', async () => {
+    await record(START_MS + MINUTE_MS, 10_000);
+    await recorder.close();
+    await recorder.page(ZK, { from: START_MS, to: nowMs });
+    expect(openFilesBelow(dir)).toEqual([]);
+  });
+
+  it('closes one that cannot be read', async () => {
+    await record(START_MS + MINUTE_MS, 10_000);
+    await recorder.close();
+    const file = join(dir, ...(await readdir(dir)));
+    await rm(file);
+    // Reading the start of this file fails with EIO.
+    await symlink('/proc/self/mem', file);
+    recorder = openRecorder();
+    await record(nowMs + MINUTE_MS, 10_000);
+    expect(logged).toEqual([expect.stringContaining('EIO')]);
+    expect(openFilesBelow(`/proc/${process.pid}/mem`)).toEqual([]);
   });
 });
