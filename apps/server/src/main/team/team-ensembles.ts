@@ -3,8 +3,8 @@ import type { EventLogger } from '../../base/log-event.ts';
 import { type ConnectedEnsemble, declaredEnsemble } from '../../source/connection/connected-ensemble.ts';
 import { openConnected } from '../open-connected.ts';
 import type { DashboardServer } from '../server.ts';
-import type { TeamFile } from './team-file.ts';
 import { describeVisibleValues } from './guard-lines.ts';
+import type { TeamFile } from './team-file.ts';
 import { TwinSearch } from './twin-search.ts';
 
 export interface TeamEnsemblesOptions {
@@ -20,6 +20,8 @@ export class TeamEnsembles {
   readonly #options: TeamEnsemblesOptions;
   /** Settings with which each running ensemble was started, by name. */
   readonly #started = new Map<string, string>();
+  /** What the masks of each ensemble left visible when that was last logged, by name. */
+  readonly #visible = new Map<string, string | null>();
   readonly #searches = new Map<string, TwinSearch>();
 
   constructor(options: TeamEnsemblesOptions) {
@@ -41,6 +43,7 @@ export class TeamEnsembles {
 
   /** Starts added ensembles, stops removed ones, and restarts those whose startup settings (`startOf`) changed. */
   async follow(team: DeclaredTeam): Promise<void> {
+    for (const each of team.ensembles) this.#logVisibleValues(each);
     const wanted = new Map(team.ensembles.map((each) => [each.name, startOf(each)]));
     const gone = [...this.#started].filter(([name, start]) => wanted.get(name) !== start);
     // A changed file is the only way in which a team's server repeats a refused login.
@@ -54,6 +57,15 @@ export class TeamEnsembles {
 
   async close(): Promise<void> {
     await Promise.all([...this.#searches.values()].map((search) => search.close()));
+  }
+
+  #logVisibleValues(ensemble: DeclaredEnsemble): void {
+    const { settings, logEvent } = this.#options;
+    const { name } = ensemble;
+    const visible = describeVisibleValues(ensemble, settings.twinGuardsOf(name));
+    if (visible !== null && visible !== this.#visible.get(name))
+      logEvent('notice', { ensemble: name, text: `Visible: ${visible}` });
+    this.#visible.set(name, visible);
   }
 
   /** If the new settings cannot be applied, stops the ensemble, whose next start then reports why. */
@@ -72,8 +84,6 @@ export class TeamEnsembles {
     const { name } = ensemble;
     const print = (line: string): void => logEvent('notice', { ensemble: name, text: line });
     const warn = (text: string): void => logEvent('config-warning', { ensemble: name, text });
-    const visible = describeVisibleValues(ensemble.mask);
-    if (visible !== null) print(`Visible: ${visible}`);
     server.setFailed(name, false);
     settings.setStartFault(name, null);
     try {

@@ -30,7 +30,7 @@ afterAll(() => served.close());
 const guardOf = async (token: string, ensemble: string): Promise<GuardView> =>
   (await served.as(token).get(`/api/c/${ensemble}/guard`)).json();
 
-it('says at startup which values a mask with a * leaves visible, and how to hide them', async () => {
+it('says at startup and after a reload which values a mask with a * leaves visible, and how to hide them', async () => {
   const own = await serveFile(
     'ensembles:\n  - { name: a, connect: MEMBER, mask: [/config/*/secrets] }\n',
     [],
@@ -38,7 +38,16 @@ it('says at startup which values a mask with a * leaves visible, and how to hide
   onTestFinished(() => own.close());
   const text = expect.stringMatching(/^Visible: all other values in \/config, .* add \/config to mask\.$/);
   expect(own.events).toContainEqual(expect.objectContaining({ event: 'notice', ensemble: 'a', text }));
-  expect(JSON.stringify(served.events)).not.toContain('Visible');
+  const visible = () => own.events.filter(({ text }) => text?.startsWith('Visible')).length;
+  await own.reload('ensembles:\n  - { name: a, connect: MEMBER, mask: [/config/*/secrets] }\n');
+  expect(visible()).toBe(1);
+  await own.reload('ensembles:\n  - { name: a, connect: MEMBER, mask: [/apps/*/keys] }\n');
+  expect(visible()).toBe(2);
+  const twins = ['a, mask: [/other/*/keys]', 'b, mask: [/other]'].map(
+    (each) => `  - { connect: MEMBER, name: ${each} }\n`,
+  );
+  await own.reload(`ensembles:\n${twins.join('')}`);
+  expect(visible()).toBe(2);
 });
 
 it('locks an ensemble whose tag is PROD in any letter case', async () => {
