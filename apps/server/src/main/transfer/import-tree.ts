@@ -198,6 +198,7 @@ async function makePreview(
 function summaryLines(preview: JobView, { prunes }: ImportOptions): string[] {
   const uncompared = countOf(preview, 'uncompared');
   const failed = countOf(preview, 'failed') + countOf(preview, 'conflict');
+  const aclIgnored = countOf(preview, 'aclIgnored');
   const parts = [
     `${count(countOf(preview, 'create'))} to create`,
     `${count(countOf(preview, 'change') - uncompared)} to change`,
@@ -205,6 +206,7 @@ function summaryLines(preview: JobView, { prunes }: ImportOptions): string[] {
     `${count(countOf(preview, 'same'))} unchanged`,
     ...(uncompared > 0 ? [`${count(uncompared)} to write without comparing`] : []),
     ...(failed > 0 ? [`${count(failed)} that cannot be written`] : []),
+    ...(aclIgnored > 0 ? [`${count(aclIgnored)} without the file's ACL`] : []),
   ];
   return [`${parts.join(', ')}.`, ...warningLines(preview, 'import')];
 }

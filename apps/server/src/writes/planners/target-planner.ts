@@ -1,6 +1,6 @@
 import { inParallel } from '@vivarium/base';
 import { createRequestBytes, OPEN_ACL, setRequestBytes } from '@vivarium/client';
-import { type AclView, isOpenEntry, isSameAcl, type PlanWarning } from '@vivarium/contract';
+import { type AclView, isOpenEntry, isSameAcl, maskDigests, type PlanWarning } from '@vivarium/contract';
 import { Perms, parentOf, parentOrNull } from '@vivarium/jute';
 import type { MaskPredicate } from '../../tree/masked-tree.ts';
 import { isOpenAcl, isWider, isWiderForAnyone } from '../acl/acl-rules.ts';
@@ -271,8 +271,9 @@ export class TargetPlanner {
 
   /** Counts a znode that gets or keeps an ACL other than the one in the source. */
   #countIgnoredAcl({ acl }: WantedNode, actual: readonly AclView[] | null): void {
-    if (this.#options.keepsAcls === true && acl !== null && actual !== null && !isSameAcl(acl, actual))
-      this.#draft.report.add('aclIgnored');
+    if (this.#options.keepsAcls !== true || acl === null || actual === null) return;
+    // Comparing the hashes would confirm a guessed password.
+    if (!isSameAcl(maskDigests(acl), actual)) this.#draft.report.add('aclIgnored');
   }
 
   /** Everybody sees the size of a value, so an empty one is no secret. */

@@ -140,7 +140,7 @@ export function cancelSentence(job: JobView, t: TranslateJob): string {
   }
 }
 
-/** Counts that the page states in sentences. */
+/** Counts that the page states in sentences, or as an option of the preview. */
 const IN_SENTENCES: readonly CountName[] = [
   'undoable',
   'undoTooLarge',
