@@ -162,6 +162,19 @@ it('gives an election to the stop that caused it, and not to a member that was a
   ]);
 });
 
+it('gives no election to the stop of an earlier run after the clock is set back', () => {
+  const watched = new Watched(THREE, [1, 2, 3]).wait(60_000);
+  watched.view = { ...watched.view, outages: [outageOf('zk2', 57_000, null)] };
+  watched.fails(1, 'not-serving').fails(2, 'refused').fails(3, 'refused').wait(5_000).fails(1, 'not-serving');
+  watched.says(2, 'leader', zxidIn(2)).says(1, 'follower', zxidIn(2)).says(3, 'follower', zxidIn(2));
+  expect(watched.view.failovers).toMatchObject([{ cause: { kind: 'beforeStart', members: [2, 3] } }]);
+  watched.wait(-5_000).fold(0, { type: 'clockSetBack', byMs: 5_000 });
+  // The next election makes the fold review the recent outages.
+  watched.wait(9_000).says(2, 'leader', zxidIn(2)).fails(2, 'refused').fails(1, 'not-serving');
+  expect(watched.view.failovers).toHaveLength(2);
+  expect(watched.view.outages?.[0]).toMatchObject({ member: 'zk2', ending: 'recovered', electionId: null });
+});
+
 it('leaves no time of this run in the future when the clock is set back', () => {
   const watched = led()
     .fails(1, 'refused')

@@ -2,6 +2,7 @@ import { isInSync, isStale, stateName } from '../model/condition.ts';
 import type { EnsembleView, MemberView } from '../model/ensemble-view.ts';
 import type { TimedEvent } from '../model/event-times.ts';
 import {
+  countEarlierOutages,
   isOutageOf,
   OUTAGES_KEPT,
   type Outage,
@@ -87,8 +88,9 @@ function withClockJump(outage: OutageDraft, event: TimedEvent): OutageDraft {
   return hasJumped && outage.end === null ? { ...outage, spansClockJump: true } : outage;
 }
 
-function withElection(outage: OutageDraft, { failovers }: EnsembleView): OutageDraft {
+function withElection(outage: OutageDraft, view: EnsembleView): OutageDraft {
   if (outage.kind !== 'member') return outage;
+  const { failovers, outages = [], outageCount } = view;
   const latest = failovers.slice(-2).filter(({ isKept }) => !isKept);
   const isSettled = failovers.some((each) => each.id === outage.electionId && !latest.includes(each));
   if (
@@ -96,6 +98,10 @@ function withElection(outage: OutageDraft, { failovers }: EnsembleView): OutageD
     (outage.end !== null && latest.every(({ startedMs }) => startedMs > (outage.end?.atMs ?? 0)))
   )
     return outage;
+  // An election of this run does not describe a stop that an earlier run saw. Their times cannot show this, because
+  // the clock may have been set back between them.
+  const earlier = outages.slice(0, countEarlierOutages(outages, outageCount));
+  if (earlier.some(({ id }) => id === outage.id)) return { ...outage, electionId: null };
   return { ...outage, electionId: latest.find((record) => isCauseOf(outage, record))?.id ?? null };
 }
 

@@ -1,5 +1,5 @@
 import type { EnsembleView } from '../model/ensemble-view.ts';
-import { type Outage, type OutageTime, outageTime } from '../model/outage.ts';
+import { countEarlierOutages, type Outage, type OutageTime, outageTime } from '../model/outage.ts';
 
 /** The fields of a view that hold a time by the wall clock. In all of them, 0 means never. */
 const WALL_TIMES = new Set(
@@ -24,7 +24,7 @@ export function setClockBack(view: EnsembleView, byMs: number, wallMs: number): 
   };
   if (unobserved !== undefined)
     next.unobserved = unobserved.map((span) => (span.untilMs === null ? moved(span) : span));
-  const ownFrom = (outages?.length ?? 0) - (view.outageCount ?? 0);
+  const ownFrom = countEarlierOutages(outages ?? [], view.outageCount);
   if (outages !== undefined)
     next.outages = outages.map((each, at) =>
       at >= ownFrom || each.end === null ? movedOutage(each, byMs) : each,

@@ -78,6 +78,11 @@ export function isOutageOf(
   return member !== '' && (member === name || member === address);
 }
 
+/** Returns how many of a view's outages were created by earlier runs. They come first. */
+export function countEarlierOutages(outages: readonly Outage[], createdCount = 0): number {
+  return Math.max(0, outages.length - createdCount);
+}
+
 /** Returns the outage with its end, and with its length if both ends were observed. */
 export function withEnd(outage: OutageDraft, end: OutageTime, ending: OutageEnding): OutageDraft {
   const { start, isStartUnobserved, isRepeat, spansClockJump } = outage;
