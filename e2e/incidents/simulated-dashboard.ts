@@ -11,7 +11,7 @@ import type { Stage } from '../../packages/sim/test/observer/faults.ts';
 import { startObserver } from '../../packages/sim/test/observer/start-observer.ts';
 import { followSessions, type SessionStage } from './simulated-sessions.ts';
 
-/** The event log writes its lines after this long, so a crash loses the newer ones, ms. */
+/** The event log writes its lines after this long unless it is flushed, so a crash loses the newer ones, ms. */
 export const BUFFERED_MS = 500;
 
 export type SimulatedDashboard = Awaited<ReturnType<typeof startDashboard>>;
@@ -21,12 +21,17 @@ export async function startDashboard(stage: Stage, sessionStage: SessionStage, d
   const { machine } = stage;
   const wallMs = () => machine.wallMs();
   const log = await EventLog.open(directory, wallMs);
-  /** When each line of this run was added to the log, by the monotonic clock. */
+  /** When each line since the last flush was added to the log, by the monotonic clock. */
   const addedAtMs: number[] = [];
   const add = log.add.bind(log);
   log.add = (facts, atMs) => {
     addedAtMs.push(machine.nowMs());
     add(facts, atMs);
+  };
+  const flush = log.flush.bind(log);
+  log.flush = () => {
+    addedAtMs.length = 0;
+    flush();
   };
   const elections = await FailoverLog.open(directory, wallMs);
   const earlier = elections.restore(log.earlierRecords());

@@ -48,7 +48,7 @@ export class EnsembleRecorder {
     if (view === before) return;
     this.#view = view;
     this.#states.update(view);
-    if (view.outages !== before?.outages) this.#recordOutages(view);
+    const hasLoggedOutage = view.outages !== before?.outages && this.#recordOutages(view);
     this.#recordBreaks(before, view);
     if (view.failovers !== before?.failovers)
       for (const record of view.failovers.filter((each) => !before?.failovers.includes(each)))
@@ -56,6 +56,8 @@ export class EnsembleRecorder {
     this.#recordLeader(view);
     for (const { facts, atMs } of this.#clients.update(view.clients?.recoveries ?? []))
       this.#add(facts, atMs);
+    // An election's record is stored without delay, and must not survive a crash without the outages that it names.
+    if (hasLoggedOutage) this.#log.flush();
   }
 
   /** Also logs an election that has a leader but is not over, because its record is stored too. */
@@ -67,12 +69,14 @@ export class EnsembleRecorder {
     this.#states.close();
   }
 
-  #recordOutages({ outages = [] }: EnsembleView): void {
+  /** Returns whether any record was new or revised. */
+  #recordOutages({ outages = [] }: EnsembleView): boolean {
     const revised = outages.filter(
       ({ id, revision }) => revision > (this.#log.outages.get(id)?.revision ?? 0),
     );
     for (const outage of revised) this.#log.add({ kind: 'outage', outage });
     if (revised.length > 0) for (const listener of this.#listeners) listener();
+    return revised.length > 0;
   }
 
   /** Logs the times at which the observation was interrupted, or its clock or the tree was replaced. */

@@ -191,6 +191,11 @@ export class EventLog {
     this.#timer ??= setTimeout(() => this.#write(), WRITE_MS);
   }
 
+  /** Starts writing the buffered lines now, so that a crash does not lose them. */
+  flush(): void {
+    this.#write();
+  }
+
   async close(): Promise<void> {
     await this.#writing;
     this.#write();

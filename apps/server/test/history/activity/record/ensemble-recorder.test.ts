@@ -1,8 +1,8 @@
 import { mkdir, mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { EMPTY_VIEW, type EnsembleView, type FailoverRecord } from '@vivarium/timeline';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { EMPTY_VIEW, type EnsembleView, type FailoverRecord, type Outage } from '@vivarium/timeline';
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { outageOf } from '../../../../../../packages/timeline/test/outage-records.ts';
 import { listedEvents } from '../../../../src/history/activity/format/events/listed-events.ts';
 import { EnsembleRecorder } from '../../../../src/history/activity/record/ensemble-recorder.ts';
@@ -63,6 +63,21 @@ it('lists an election once, with the latest correction of its record', async () 
 it('lists an election that has a leader but is not over if Vivarium stops then', async () => {
   const running = election({ state: 'running', endedMs: null, gapMs: null });
   expect((await record({ failovers: [running] })).listed).toMatchObject([{ atMs: 300, facts: { epoch: 2 } }]);
+});
+
+it('stores an outage without waiting for the write timer, so that a crash does not lose it', async () => {
+  const log = await EventLog.open(directory, () => 1_000);
+  const outage = outageOf('zk3', 300, null);
+  // The write timer never fires, as if the process were killed first.
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  onTestFinished(() => void vi.useRealTimers());
+  new EnsembleRecorder(log).update({ ...EMPTY_VIEW, outages: [outage] });
+  vi.useRealTimers();
+  const readOutages = async (): Promise<Outage[]> => [
+    ...(await EventLog.open(directory, () => 1_000)).outages.values(),
+  ];
+  await expect.poll(readOutages).toEqual([outage]);
+  await log.close();
 });
 
 it('gives no length for an outage that ended in a long time without sight', async () => {
