@@ -12,7 +12,7 @@ import { sessionRecordsIn } from '../../apps/server/src/history/activity/store/s
 import { sessionContradictions, sessionFalsehoods } from './check-sessions.ts';
 import type { Pages, Row } from './pages.ts';
 import type { Performance } from './run-script.ts';
-import { BUFFERED_MS, type SimulatedDashboard } from './simulated-dashboard.ts';
+import type { SimulatedDashboard } from './simulated-dashboard.ts';
 
 /** An election's row names the stops from this long before it until this long after it, ms. */
 const [NAMED_BEFORE_MS, NAMED_AFTER_MS] = [3_000, 60_000];
@@ -102,10 +102,13 @@ function contradictions({ failover, activity: all, health }: Pages, nowMs: numbe
 
 /** Returns each record whose bounds miss the truth, and each stop that a poll saw and that has no record of its own. */
 function falsehoods(outages: readonly Outage[], performance: Performance): string[] {
-  const { stage, acts, seenStops, offsetsMs } = performance;
+  const { stage, acts, seenStops, offsets } = performance;
   const { truth, setUp, world } = stage;
   const holds = ({ min, max }: Bounds, trueMs: number, lateMs = 0): boolean =>
-    offsetsMs.some((offsetMs) => trueMs + offsetMs + lateMs >= min && trueMs + offsetMs <= max);
+    offsets.some(
+      ({ offsetMs, untilMs }) =>
+        trueMs <= untilMs && trueMs + offsetMs + lateMs >= min && trueMs + offsetMs <= max,
+    );
   const found: string[] = [];
   const kills = acts.filter(({ act }) => act === 'kill');
   const unrecorded = new Set(kills);
@@ -150,8 +153,7 @@ function falsehoods(outages: readonly Outage[], performance: Performance): strin
   }
   for (const { atMs, sid } of seenStops) {
     const kill = kills.findLast((each) => each.sid === sid && each.atMs <= atMs)!;
-    const isLost = performance.crashesMs.some((crashMs) => crashMs >= atMs && crashMs - atMs < BUFFERED_MS);
-    if (unrecorded.has(kill) && !isLost) found.push(`the stop of ${sid} at ${kill.atMs} has no record`);
+    if (unrecorded.has(kill)) found.push(`the stop of ${sid} at ${kill.atMs} has no record`);
   }
   return found;
 }

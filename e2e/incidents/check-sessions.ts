@@ -42,11 +42,11 @@ export function sessionContradictions(pages: Pages, { ends }: SessionRecords): s
 export function sessionFalsehoods(
   { health }: Pages,
   { ends, expiries }: SessionRecords,
-  { sessions: { population, missedMs }, stage, offsetsMs, startsMs, crashesMs }: Performance,
+  { sessions: { population, missedMs }, stage, offsets, startsMs, crashesMs }: Performance,
 ): string[] {
   const found = new Set<string>();
   const holds = ({ fromMs, atMs }: (typeof expiries)[number], trueMs: number): boolean =>
-    offsetsMs.some((offsetMs) => trueMs + offsetMs >= fromMs && trueMs + offsetMs <= atMs);
+    offsets.some(({ offsetMs }) => trueMs + offsetMs >= fromMs && trueMs + offsetMs <= atMs);
   const recorded = new Set<bigint>();
   for (const record of ends)
     for (const { session, host } of sessionsOf(record)) {

@@ -25,6 +25,13 @@ const SECOND_US = 1_000_000;
  */
 export type Script = readonly string[];
 
+/** A difference between the dashboard's clock and the true time. */
+interface ClockOffset {
+  readonly offsetMs: number;
+  /** The true time at which the clock was changed again. Nothing that happens later is dated with this offset. */
+  readonly untilMs: number;
+}
+
 export interface Performance {
   readonly stage: Stage;
   readonly sessions: SessionStage;
@@ -35,8 +42,7 @@ export interface Performance {
   /** The true times at which the dashboard was started. */
   readonly startsMs: number[];
   readonly crashesMs: number[];
-  /** Each difference between the dashboard's clock and the true time. */
-  readonly offsetsMs: number[];
+  offsets: readonly ClockOffset[];
 }
 
 /** Called at each `look`, and before the dashboard stops. */
@@ -62,7 +68,7 @@ export async function runScript(seed: number, setUp: SetUp, script: Script, look
     seenStops: [],
     startsMs: [],
     crashesMs: [],
-    offsetsMs: [START_MS],
+    offsets: [{ offsetMs: START_MS, untilMs: Number.POSITIVE_INFINITY }],
   };
   const cast = new Map<string, number>();
   const castAs = (role: string): number => {
@@ -93,11 +99,13 @@ export async function runScript(seed: number, setUp: SetUp, script: Script, look
         await dashboard!.stop(act === 'stopVivarium' ? 'stop' : 'crash');
         dashboard = undefined;
       } else if (act === 'setClock') {
-        machine.aheadMs += Number(argument) * 1_000;
+        const byMs = Number(argument) * 1_000;
+        machine.aheadMs += byMs;
+        const past = performance.offsets.map((each) => ({ ...each, untilMs: Math.min(each.untilMs, atMs) }));
         // A clock that is set back takes the records of this run along.
-        const moved =
-          Number(argument) < 0 ? performance.offsetsMs.map((ms) => ms + Number(argument) * 1_000) : [];
-        performance.offsetsMs.push(machine.aheadMs, ...moved);
+        const moved = byMs < 0 ? past.map((each) => ({ ...each, offsetMs: each.offsetMs + byMs })) : [];
+        const present = { offsetMs: machine.aheadMs, untilMs: Number.POSITIVE_INFINITY };
+        performance.offsets = [...past, ...moved, present];
       } else if (act === 'sleep') {
         machine.suspend('sleep', Number(argument) * SECOND_US);
       } else if (act === 'connect')
