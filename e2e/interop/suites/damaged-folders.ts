@@ -35,6 +35,8 @@ const CASES = isRelease ? 200 : 20;
 const SEED = Number(process.env.VIVARIUM_DAMAGE_SEED ?? 1);
 /** These cases are also started as a process of their own. */
 const CROSS_CHECKED = [0, 2, 16];
+/** A snapshot is fuzzy, so it can include this many transactions after the zxid in its name. */
+const SNAPSHOT_MARGIN = 10;
 const ANSWER_MS = 600_000;
 const FLAGS = [
   ...['-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-Dorg.slf4j.simpleLogger.defaultLogLevel=off'],
@@ -108,6 +110,10 @@ async function writeBase(apache: Apache, base: Base): Promise<string> {
   // Each start of the member begins an epoch.
   for (let round = 0; round < (base === 'member' ? 3 : 1); round++)
     assert.match(await apache.run(base === 'hoard' ? 'hoard' : 'fill', dir, base), /^serves/);
+  // Apache takes snapshots at random. One that ends with the last transaction would leave no digest to compare.
+  const newest = filesIn(dir, 'snapshot').at(-1) ?? assert.fail();
+  const zxid = Number.parseInt(/snapshot\.(\w+)/.exec(newest)?.[1] ?? '', 16);
+  if (base !== 'hoard' && zxid > Math.max(...digestsOf(dir).keys()) - SNAPSHOT_MARGIN) rmSync(newest);
   return dir;
 }
 
