@@ -5,6 +5,15 @@ import { contentPolicy } from '../../src/http/session/policy.ts';
 import { RateLimit } from '../../src/http/session/rate-limit.ts';
 
 describe('rate limit', () => {
+  it.each([1, 7, 15, 20, 100])('grants its rate to a caller that retries every %i ms', (everyMs) => {
+    let nowMs = 0;
+    const limit = new RateLimit({ burst: 5, perSecond: 8 }, () => nowMs);
+    let granted = 0;
+    for (; nowMs <= 10_000; nowMs += everyMs) granted += Number(limit.take('script'));
+    expect(granted).toBeGreaterThanOrEqual(84);
+    expect(granted).toBeLessThanOrEqual(85);
+  });
+
   it('allows each caller a burst and then a steady rate', () => {
     let nowMs = 0;
     const limit = new RateLimit({ burst: 3, perSecond: 2 }, () => nowMs);

@@ -32,7 +32,8 @@ export class RateLimit {
     const gained = past === undefined ? burst : (Math.max(0, nowMs - past.atMs) * perSecond) / 1_000;
     const tokens = Math.min(burst, (past?.tokens ?? 0) + gained);
     this.#buckets.delete(caller);
-    this.#buckets.set(caller, { tokens: Math.max(0, tokens - 1), atMs: nowMs });
+    // A rejected request costs nothing, or a caller that retries quickly would never earn a whole token.
+    this.#buckets.set(caller, { tokens: tokens >= 1 ? tokens - 1 : tokens, atMs: nowMs });
     const oldest = this.#buckets.keys().next().value;
     if (this.#buckets.size > CALLERS_MAX && oldest !== undefined) this.#buckets.delete(oldest);
     return tokens >= 1;
