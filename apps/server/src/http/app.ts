@@ -3,7 +3,7 @@ import { MESSAGE_BYTES_MAX } from '@vivarium/contract';
 import type { FastifyError, FastifyInstance, FastifyPluginAsync, FastifyRequest } from 'fastify';
 import type { PeopleStore } from '../auth/access/people.ts';
 import type { TeamLogin } from '../auth/login/team-login.ts';
-import { apiError, asFaultError, type FaultError } from '../base/faults.ts';
+import { asFaultError, type FaultError } from '../base/faults.ts';
 import type { EventLogger } from '../base/log-event.ts';
 import type { Principal } from '../base/principal.ts';
 import { HANDLER_TIMEOUT_MS, SHELL_TIMEOUT_MS } from '../base/timeouts.ts';

@@ -5,12 +5,12 @@ import type { JsonObject } from '@vivarium/base';
 import type { ControlOp, GuardOp, JobKind, WriteOp } from '@vivarium/contract';
 import { apiError, FaultError } from '../../base/faults.ts';
 import { SerialQueue } from '../../base/serial-queue.ts';
-import { readBack } from '../files/whole-lines.ts';
 import { AppendFile } from './append-file.ts';
 import { auditFiles, monthFile, monthOf } from './audit-files.ts';
-import { type ChainLink, FIRST_HASH, parseChainLink } from './chain-check.ts';
+import type { ChainLink } from './chain-check.ts';
 import { ChainEndFile } from './chain-end.ts';
 import { KnownLabels } from './known-labels.ts';
+import { chainEnd } from './newest-record.ts';
 
 export { firstBrokenLine } from './chain-check.ts';
 
@@ -435,21 +435,4 @@ class AuditWriter {
     this.#last = hash;
     this.#endTimer ??= setTimeout(() => void this.syncEnd(), NOTE_END_MS).unref();
   }
-}
-
-/** Returns the newest record of an audit log; a placeholder with sequence number 0 if the log is empty. */
-export async function newestRecord(path: string): Promise<ChainLink> {
-  return chainEnd(await auditFiles(path));
-}
-
-async function chainEnd(files: readonly string[]): Promise<ChainLink> {
-  for (const file of files.toReversed()) {
-    for await (const { bytes } of readBack(file)) {
-      for (const line of bytes.toString('utf8').split('\n').reverse()) {
-        const record = parseChainLink(line);
-        if (record !== null) return record;
-      }
-    }
-  }
-  return { seq: 0, hash: FIRST_HASH };
 }

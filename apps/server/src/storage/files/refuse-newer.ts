@@ -6,7 +6,8 @@ import { StartError } from '@vivarium/host';
 import { ENSEMBLES, ensembleFolder, MISSING, nullIf } from '@vivarium/platform';
 import { StoredFileError } from '../../base/faults.ts';
 import { auditFiles } from '../audit/audit-files.ts';
-import { AUDIT_VERSION, newestRecord } from '../audit/audit-log.ts';
+import { AUDIT_VERSION } from '../audit/audit-log.ts';
+import { newestRecord } from '../audit/newest-record.ts';
 import { GuardFile } from '../state/guard-file.ts';
 import { ensembleFile } from '../state/known-ensembles.ts';
 
