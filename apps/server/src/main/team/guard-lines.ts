@@ -58,7 +58,7 @@ export function describeVisibleValues(ensemble: DeclaredEnsemble, twins = NO_TWI
     .map((each) => each.slice(0, each.indexOf('/*')) || '/')
     .filter((top) => !masks.some((each) => isCoveredBy(top, each)));
   if (tops.length === 0) return null;
-  return `all other values in ${listed(tops)}, because * matches only one name. To hide them, add ${listed(tops)} to mask.`;
+  return `all other values in ${listed(tops)}, because * matches only one name. To hide every value there, add ${listed(tops)} to mask.`;
 }
 
 /** Quotes unusual paths, so that one with a comma does not look like two. */

@@ -206,9 +206,9 @@ function summaryLines(preview: JobView, { prunes }: ImportOptions): string[] {
     `${count(countOf(preview, 'same'))} unchanged`,
     ...(uncompared > 0 ? [`${count(uncompared)} to write without comparing`] : []),
     ...(failed > 0 ? [`${count(failed)} that cannot be written`] : []),
-    ...(aclIgnored > 0 ? [`${count(aclIgnored)} without the file's ACL`] : []),
   ];
-  return [`${parts.join(', ')}.`, ...warningLines(preview, 'import')];
+  const acls = `Znodes that keep their ACL or get their parent's instead of the file's: ${count(aclIgnored)}. To use the file's ACLs, import it in the dashboard.`;
+  return [`${parts.join(', ')}.`, ...(aclIgnored > 0 ? [acls] : []), ...warningLines(preview, 'import')];
 }
 
 function checkOutcome({ rows }: Preview, { unreadable = 0 }: UploadResult): ImportReport['outcome'] {

@@ -40,7 +40,7 @@ it('masks with a * exactly what the paths that it stands for mask, also below a 
 it('says which values a mask with a * leaves visible', () => {
   const linesOf = (mask: string[]) => guardLines(teamOf(entry('a', '/', mask)), entry('a', '/', mask));
   expect(linesOf(['/config/*/secrets'])).toContain(
-    '  Visible    all other values in /config, because * matches only one name. To hide them, add /config to mask.',
+    '  Visible    all other values in /config, because * matches only one name. To hide every value there, add /config to mask.',
   );
   expect(linesOf(['/config/*/secrets', '/config']).join()).not.toContain('Visible');
 });
