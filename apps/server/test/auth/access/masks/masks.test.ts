@@ -220,7 +220,8 @@ describe('a marker in masked znodes', () => {
 
   it('is in no answer of any route to the viewer', () => expectNoLeak('viewer'));
 
-  it('is in no answer of any route to the editor', { tags: ['release'], timeout: 900_000 }, () =>
+  // The editor sends over 60,000 requests, so the rate limit alone makes this take several minutes.
+  it('is in no answer of any route to the editor', { tags: ['release'], timeout: 1_800_000 }, () =>
     expectNoLeak('editor'),
   );
 
