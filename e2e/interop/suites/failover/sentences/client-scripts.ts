@@ -86,7 +86,7 @@ async function killFollowerWithPinnedClients(stage: Stage): Promise<void> {
   const clients = await connectClients(members.set, known, { hasCronJob: true });
   await watchClients(stage);
   await members.crash(victim);
-  await visitor.read('Clients', page.getByTestId('client-total'), says('^Clients 3[01]$'));
+  await visitor.read('Clients', page.getByTestId('client-total'), says('^Clients 5[01] → 3[01]$'));
   const rows = page.getByRole('row', { name: /went down/ });
   await visitor.read('History', rows, says(`^${TIME} zk${victim.sid}\\S* went down\\s*$`));
   await visitor.open('');
