@@ -53,7 +53,9 @@ it.each([
 });
 
 it('does not call a count current if its record is no longer updated', () => {
-  expect(sentenceOf({ clientRecovery: RECOVERY }, { isFrozen: true }).at(-1)).toContain(`20 at ${TIME}`);
+  expect(sentenceOf({ clientRecovery: RECOVERY }, { isFrozen: true }).at(-1)).toContain(
+    `20 after (at ${TIME})`,
+  );
 });
 
 it('does not end with the recorded winner after an election that was missed', () => {
