@@ -11,9 +11,13 @@ it('the fixed stages run each command once, and have no soak', () => {
   expect(commands.filter((command) => /"(soak|memory|recipes)"/.test(command))).toEqual([]);
 });
 
-it('the release check starts its longest stage as soon as the browser tests leave it a lane', () => {
+it('the release check starts its longest stage as soon as those that run alone have ended', () => {
   const names = unitsOf(STAGES.filter(({ group }) => group === 'release')).map(({ stage }) => stage.name);
-  expect(names.slice(0, 2)).toEqual(['browser tests beyond those of CI', 'mixed ensembles, leaders killed']);
+  expect(names.slice(0, 3)).toEqual([
+    'browser tests beyond those of CI',
+    'stored data of earlier releases',
+    'mixed ensembles, leaders killed',
+  ]);
 });
 
 it.each([false, true])('--only finds each stage once by its name, with --long: %s', (isLong) => {

@@ -149,7 +149,12 @@ const DASHBOARD_STAGES = [
   },
   { name: 'ten minutes of the demo in a browser', runsAlone: true, fixed: slowTests('soak-browser') },
   // CI runs these two as well.
-  { name: 'stored data of earlier releases', blocksRelease: true, fixed: vitest('e2e/released/') },
+  {
+    name: 'stored data of earlier releases',
+    blocksRelease: true,
+    runsAlone: true,
+    fixed: vitest('e2e/released/'),
+  },
   {
     name: 'safe defaults',
     blocksRelease: true,
