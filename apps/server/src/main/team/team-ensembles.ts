@@ -20,7 +20,7 @@ export class TeamEnsembles {
   readonly #options: TeamEnsemblesOptions;
   /** Settings with which each running ensemble was started, by name. */
   readonly #started = new Map<string, string>();
-  /** What the masks of each ensemble left visible when that was last logged, by name. */
+  /** Latest description of the values that the masks leave visible, by ensemble name. */
   readonly #visible = new Map<string, string | null>();
   readonly #searches = new Map<string, TwinSearch>();
 
