@@ -4,29 +4,31 @@ import { join } from 'node:path';
 import type { Browser, BrowserContext, Locator, Page } from '@playwright/test';
 import type { ZooKeeper } from '@vivarium/client';
 import { freePort } from '../harness/free-port.ts';
+import type { Relay } from '../harness/relay.ts';
 import { expectClean, LAPTOP } from './page-checks.ts';
 import { jumpTo, pressOn } from './real-input.ts';
-import { serve } from './team-server.ts';
+import { PROXY_SECRET, proxyBefore, serve, signInAtProxy } from './team-server.ts';
 import { expect, keepMessages, test } from './vivarium.ts';
 
-const PROXY_SECRET = 'a secret that only the proxy knows';
 const TABLE = '/c/pay/tree?path=/pay';
 
 let folder: string;
 let origin: string;
+let proxy: Relay;
 let stop: () => Promise<void>;
 const contexts: BrowserContext[] = [];
 
 test.beforeAll(async ({ vivarium }) => {
   folder = mkdtempSync(join(tmpdir(), 'vivarium-team-input-'));
   const config = join(folder, 'vivarium.yaml');
-  const listen = `127.0.0.1:${await freePort()}`;
-  origin = `http://${listen}`;
+  const port = await freePort();
+  proxy = await proxyBefore(port);
+  origin = `http://${proxy.address}`;
   const connection = `connect: '${vivarium.members.join(',')}', watch: { probe: false, tap: false, adminPort: 0 }`;
   writeFileSync(
     config,
     `version: 1
-server: { listen: '${listen}', trustedProxies: [127.0.0.1] }
+server: { listen: '127.0.0.1:${port}', publicUrl: '${origin}', trustedProxies: [127.0.0.1] }
 login: { proxy: { user: X-User, secret: { env: PROXY_SECRET } } }
 ensembles:
   - { name: pay, ${connection}, writes: { mode: review, approval: subtree } }
@@ -37,7 +39,7 @@ access:
   stop = await serve(config, { PROXY_SECRET });
 });
 test.afterAll(async () => {
-  await stop();
+  await Promise.all([stop(), proxy.close()]);
   rmSync(folder, { recursive: true, force: true });
 });
 test.beforeEach(async ({ other }) => {
@@ -48,9 +50,6 @@ test.afterEach(() => Promise.all(contexts.splice(0).map((context) => context.clo
 
 const button = (within: Page | Locator, name: string): Locator =>
   within.getByRole('button', { name, exact: true, disabled: false });
-
-const signIn = (context: BrowserContext, user: string): Promise<void> =>
-  context.setExtraHTTPHeaders({ 'X-User': user, 'X-Vivarium-Proxy-Secret': PROXY_SECRET });
 
 async function open(page: Page, address = TABLE): Promise<Page> {
   await page.goto(`${origin}${address}`);
@@ -68,7 +67,7 @@ async function newTab(context: BrowserContext): Promise<Page> {
 async function browserOf(browser: Browser, user: string): Promise<Page> {
   const context = await browser.newContext({ viewport: LAPTOP });
   contexts.push(context);
-  await signIn(context, user);
+  await signInAtProxy(context, user);
   return newTab(context);
 }
 
@@ -232,12 +231,11 @@ test('drafts outlast an expired sign-in, but not a sign-in as someone else @ci',
   const page = await browserOf(browser, 'eve');
   const context = page.context();
   await edit(page, 'a', 'hunter2');
-  await context.clearCookies();
+  await signInAtProxy(context, 'eve');
   await open(page);
   await expect(page.getByTestId('edits')).toContainText('1 unsaved change');
 
-  await context.clearCookies();
-  await signIn(context, 'ada');
+  await signInAtProxy(context, 'ada');
   await open(page);
   expect(await storageOf(page)).not.toContain('hunter2');
   await expect(page.getByTestId('edits')).toHaveCount(0);

@@ -3,27 +3,28 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Locator, Page } from '@playwright/test';
 import { freePort } from '../harness/free-port.ts';
+import type { Relay } from '../harness/relay.ts';
 import { chooseDelete, deleteItem } from './node-menu.ts';
 import { expectClean, PHONE, WIDE } from './page-checks.ts';
-import { serve } from './team-server.ts';
+import { PROXY_SECRET, proxyBefore, serve, signInAtProxy } from './team-server.ts';
 import { expect, keepMessages, row, test } from './vivarium.ts';
-
-const SECRET = 'a secret that only the proxy knows';
 
 let folder: string;
 let origin: string;
+let proxy: Relay;
 let stop: () => Promise<void>;
 
 test.beforeAll(async ({ vivarium }) => {
   folder = mkdtempSync(join(tmpdir(), 'vivarium-team-'));
   const config = join(folder, 'vivarium.yaml');
-  const listen = `127.0.0.1:${await freePort()}`;
-  origin = `http://${listen}`;
+  const port = await freePort();
+  proxy = await proxyBefore(port);
+  origin = `http://${proxy.address}`;
   const connection = `connect: '${vivarium.members.join(',')}', watch: { probe: false, tap: false, adminPort: 0 }`;
   writeFileSync(
     config,
     `version: 1
-server: { listen: '${listen}', trustedProxies: [127.0.0.1] }
+server: { listen: '127.0.0.1:${port}', publicUrl: '${origin}', trustedProxies: [127.0.0.1] }
 login: { proxy: { user: X-User, secret: { env: PROXY_SECRET } } }
 ensembles:
   - { name: pay, ${connection}, mask: [/pay/key], writes: { mode: review, approval: subtree } }
@@ -35,10 +36,10 @@ access:
   - { role: viewer, to: [user:pat], on: [pay] }
 `,
   );
-  stop = await serve(config, { PROXY_SECRET: SECRET }, 2);
+  stop = await serve(config, { PROXY_SECRET }, 2);
 });
 test.afterAll(async () => {
-  await stop();
+  await Promise.all([stop(), proxy.close()]);
   rmSync(folder, { recursive: true, force: true });
 });
 test.beforeEach(async ({ other }) => {
@@ -46,13 +47,11 @@ test.beforeEach(async ({ other }) => {
     await other.create(path, 'plain');
   await other.create('/pay/key', 'sesame');
 });
-test.afterEach(({ page }) => page.setExtraHTTPHeaders({}));
 
 /** Opens a page as somebody whom a proxy has signed in. */
 async function openAs(page: Page, user: string, address: string): Promise<void> {
   await page.goto('about:blank');
-  await page.context().clearCookies();
-  await page.setExtraHTTPHeaders({ 'X-User': user, 'X-Vivarium-Proxy-Secret': SECRET });
+  await signInAtProxy(page.context(), user);
   await page.goto(`${origin}${address}`);
   await expect(page.locator('[data-link=live]').first()).toBeVisible();
 }
