@@ -2,6 +2,7 @@ import { readdirSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 import { freePort, freePorts } from '../../harness/free-port.ts';
 import { until } from '../../harness/until.ts';
+import { requirePackages } from '../../interop/debian-packages.ts';
 import { type Driver, fromFix } from '../driver.ts';
 import { ask, type Site } from '../site.ts';
 
@@ -9,6 +10,8 @@ const VERSION = '1.20.1';
 const JOB_MANAGER = 'org.apache.flink.runtime.entrypoint.StandaloneSessionClusterEntrypoint';
 const TASK_MANAGER = 'org.apache.flink.runtime.taskexecutor.TaskManagerRunner';
 const PORTS = 20;
+/** Flink exits through the security manager, which Java 24 removed. On Java 25, a JobManager outlives its fatal error. */
+const DEBIAN_JAVA = '/usr/lib/jvm/default-java/bin/java';
 
 export const flink: Driver = {
   kind: 'flink',
@@ -23,13 +26,15 @@ export const flink: Driver = {
       [...artifacts, 'org.slf4j:slf4j-simple:1.7.36'],
       'FlinkJob.java',
     );
+    await requirePackages({ 'default-jre-headless': DEBIAN_JAVA });
     await configure(site);
     const conf = join(site.dir, 'conf');
     const java = (...args: string[]) => site.java(['java.util', 'java.lang'], ...args);
     const ports = [await freePort(), await freePort()];
     const startJobManager = (index: number) => {
       const rest = ['-D', `rest.port=${ports[index]}`, '-D', `rest.bind-port=${ports[index]}`];
-      site.start(`jobmanager${index}`, 'java', java(JOB_MANAGER, '--configDir', conf, ...rest));
+      const args = java('-Djava.security.manager=allow', JOB_MANAGER, '--configDir', conf, ...rest);
+      site.start(`jobmanager${index}`, DEBIAN_JAVA, args);
     };
     for (const index of ports.keys()) startJobManager(index);
     site.start('taskmanager', 'java', java(TASK_MANAGER, '--configDir', conf));

@@ -6,6 +6,8 @@ import type { Site } from '../site.ts';
 import { hadoopXml, LOG4J } from './hadoop-files.ts';
 
 const VERSION = '2.6.4';
+/** The Hadoop that this HBase depends on does not start on Java 25. */
+const HADOOP = '3.4.3';
 const OPENS = [
   'java.lang',
   'java.lang.reflect',
@@ -23,7 +25,10 @@ export const hbase: Driver = {
   outage: 'the only master is killed',
   async start(site) {
     const artifacts = [`org.apache.hbase:hbase-server:${VERSION}-hadoop3`, 'org.slf4j:slf4j-reload4j:1.7.36'];
-    await site.installJava(`hbase-${VERSION}`, artifacts, 'HBaseCheck.java');
+    const hadoop = ['common', 'auth', 'hdfs', 'hdfs-client'].map(
+      (name) => `org.apache.hadoop:hadoop-${name}:${HADOOP}`,
+    );
+    await site.installJava(`hbase-${VERSION}-${HADOOP}`, [...artifacts, ...hadoop], 'HBaseCheck.java');
     await configure(site);
     const java = (...args: string[]) => site.java(OPENS, `-Dhbase.log.dir=${site.dir}`, ...args);
     const startMaster = () =>

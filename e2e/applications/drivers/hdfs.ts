@@ -5,7 +5,7 @@ import { type Driver, fromFix } from '../driver.ts';
 import { ask, type Site } from '../site.ts';
 import { hadoopXml, LOG4J } from './hadoop-files.ts';
 
-const VERSION = '3.4.1';
+const VERSION = '3.5.0';
 const IDS = ['nn1', 'nn2'];
 const NAME_NODE = 'org.apache.hadoop.hdfs.server.namenode.NameNode';
 const CONTROLLER = 'org.apache.hadoop.hdfs.tools.DFSZKFailoverController';
@@ -18,9 +18,7 @@ export const hdfs: Driver = {
     const artifacts = ['common', 'hdfs', 'hdfs-client'].map(
       (name) => `org.apache.hadoop:hadoop-${name}:${VERSION}`,
     );
-    // Maven would otherwise choose a jackson-core that is too old for the NameNode.
-    const others = ['com.fasterxml.jackson.core:jackson-core:2.12.7', 'org.slf4j:slf4j-reload4j:1.7.36'];
-    await site.installJava(`hdfs-${VERSION}`, [...artifacts, ...others]);
+    await site.installJava(`hdfs-${VERSION}`, [...artifacts, 'org.slf4j:slf4j-reload4j:1.7.36']);
     const pages = await configure(site);
     const java = (main: string, id: string, ...args: string[]) =>
       site.java(['java.lang'], `-Dhadoop.log.dir=${site.dir}`, main, `-Ddfs.ha.namenode.id=${id}`, ...args);
