@@ -1,3 +1,4 @@
+import { setTimeout as delay } from 'node:timers/promises';
 import type { ZooKeeper } from '@vivarium/client';
 import { type Ask, EnsembleObserver, readConfiguration } from '@vivarium/observe';
 import fc from 'fast-check';
@@ -19,8 +20,12 @@ const modeOf = (sid: number): string => (sid === 3 ? 'leader' : 'follower');
 const at = (host: string, port: number, id = 1) => ({ id, name: `${host}:${port}`, host, port });
 
 /** Watches one forward, which leads to the member that `target` returns, or is closed. */
-function watchForward(target: () => number | null): { observer: EnsembleObserver; stop(): void } {
+function watchForward(
+  target: () => number | null,
+  answerable = Promise.resolve(),
+): { observer: EnsembleObserver; stop(): void } {
   const ask: Ask = async (_, word) => {
+    await answerable;
     const sid = target();
     if (sid === null) return { outcome: 'refused', reason: { code: 'nothingListens', at: 'localhost' } };
     const srvr = `Zookeeper version: 3.9.6\nLatency min/avg/max: 0/0/0\nReceived: 1\nSent: 0\nConnections: 1
@@ -80,6 +85,19 @@ it('shows each answer of a reopened forward as that of the pod that gave it', as
     expect(misnamed).toEqual([]);
   });
   await fc.assert(property, { numRuns: runs(15), endOnFailure: true });
+});
+
+it('never lists a forward beside its own pod, even if its first answer is slow', async () => {
+  const { observer, stop } = watchForward(() => 1, delay(1_500));
+  const counts = new Set<number>();
+  observer.subscribe((_, { members }) => counts.add(members.length));
+  try {
+    const servers = () => observer.view.members.map(({ server }) => server);
+    await expect.poll(servers, { timeout: 10_000 }).toEqual(SIDS);
+  } finally {
+    stop();
+  }
+  expect(Math.max(...counts)).toBe(SIDS.length);
 });
 
 it.each([

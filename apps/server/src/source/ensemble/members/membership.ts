@@ -33,6 +33,8 @@ const KEEPER_CHROOT_MS = 60_000;
 const NO_SERVER = -1;
 /** Wait for the first answer of each given address, and the step in which that is checked, ms. */
 const [PENDING_MS, PENDING_STEP_MS] = [1_000, 20];
+/** The wait for an address that alone has led to a session. Until it answers, it would be listed beside its own line. */
+const LONE_PENDING_MS = 10_000;
 
 /** Differences between the given addresses and the members that the user can settle. */
 export type ConnectionAdvice = Pick<StandingView, 'spareAddresses' | 'portsUnknownAt' | 'uncountedServers'>;
@@ -295,7 +297,9 @@ export class MembershipTracker {
 
   /** Gives the status poll a moment, so that a member is not judged before its first answer. */
   async #awaitFirstAnswers(): Promise<void> {
-    for (let ms = 0; ms < PENDING_MS && this.#addresses.isPending; ms += PENDING_STEP_MS)
+    const isLone = this.#given.length === 1 && this.#proven.list.config === null;
+    const waitMs = isLone ? LONE_PENDING_MS : PENDING_MS;
+    for (let ms = 0; ms < waitMs && this.#addresses.isPending; ms += PENDING_STEP_MS)
       await pause(PENDING_STEP_MS, this.#abort.signal);
   }
 
