@@ -192,20 +192,23 @@ export class TreeHistory extends HistoryReader {
 
   /** Closes the history. Resolves when all buffered data are handed to the operating system. */
   async close(): Promise<void> {
-    this.later(() => this.endFile());
+    // The file is closed also after a fault, which skips all other tasks.
+    this.enqueue(() => this.endFile());
     await this.tail;
-    // A fault skips all later tasks, and it was reported when it occurred.
-    await this.endFile().catch(nullIfSystemError);
   }
 
   private later(run: () => Promise<void>): void {
-    this.tail = this.tail.then(async () => {
-      if (this.fault !== null) return;
-      await run();
+    this.enqueue(async () => {
+      if (this.fault === null) await run();
     });
-    this.tail = this.tail.catch((error: unknown) =>
-      this.fail({ code: 'historyFailed', error: error instanceof Error ? error.message : String(error) }),
-    );
+  }
+
+  private enqueue(run: () => Promise<void>): void {
+    this.tail = this.tail
+      .then(run)
+      .catch((error: unknown) =>
+        this.fail({ code: 'historyFailed', error: error instanceof Error ? error.message : String(error) }),
+      );
   }
 
   private fail(reason: Reason): void {

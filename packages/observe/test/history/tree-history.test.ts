@@ -24,19 +24,19 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(directory, { recursive: true }));
 
-const open = (at = directory) =>
+const open = (at = directory, onFault = (reason: unknown): unknown => expect.fail(JSON.stringify(reason))) =>
   TreeHistory.open({
     directory: at,
     hashSeed: 1,
     wallMs: () => 0,
-    onFault: (reason) => expect.fail(JSON.stringify(reason)),
+    onFault,
     onDamaged: (file) => damaged.push(file),
   });
 const files = () => readdirSync(join(directory, 'version-2'));
 
 /** Opens a history together with the replica whose transactions it stores. */
-async function begun() {
-  const history = await open();
+async function begun(onFault?: (reason: unknown) => unknown) {
+  const history = await open(directory, onFault);
   const replica = new TreeReplica(history.recovered);
   const take = ({ zxid, entry }: { zxid: Zxid; entry: Uint8Array }): void => {
     replica.apply(zxid, entry);
@@ -182,19 +182,8 @@ describe('queries of a history', () => {
 describe('after a fault', { tags: ['needs-linux'] }, () => {
   async function untilFault(prepare: (zxid: Zxid) => void, data: string) {
     const faults: unknown[] = [];
-    const onFault = (reason: unknown) => faults.push(reason);
-    const history = await TreeHistory.open({
-      directory,
-      hashSeed: 1,
-      wallMs: () => 0,
-      onFault,
-      onDamaged: () => undefined,
-    });
-    const [replica, entries] = [new TreeReplica(history.recovered), new Entries()];
-    const take = ({ zxid, entry }: { zxid: Zxid; entry: Uint8Array }): void => {
-      replica.apply(zxid, entry);
-      history.append(zxid, entry, replica);
-    };
+    const { history, replica, take } = await begun((reason) => faults.push(reason));
+    const entries = new Entries();
     const first = entries.create('/a', 'one');
     prepare(first.zxid);
     take(first);

@@ -1,5 +1,6 @@
 import { type FileHandle, open, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
+import { CloseStack } from '@vivarium/base';
 import { makeFolder, rename } from '@vivarium/platform';
 import { asidePath, reportProblem } from '../../storage/files/data-file.ts';
 import type { SampleValues } from './member-sample.ts';
@@ -67,29 +68,23 @@ export class RingFile {
       throw error;
     });
     if (fileHandle !== null) {
-      let resumed: RingFile | undefined;
-      try {
-        const sinceMs = sinceOf(
-          (await fileHandle.read(Buffer.alloc(HEADER_BYTES), 0, HEADER_BYTES, 0)).buffer,
-        );
-        if (sinceMs !== null) resumed = await new RingFile(fileHandle, sinceMs).#resume(nowMs);
-      } finally {
-        if (resumed === undefined) await fileHandle.close();
-      }
-      if (resumed !== undefined) return resumed;
+      const resumed = await CloseStack.open(async (stack) => {
+        const { buffer } = await stack.use(fileHandle).read(Buffer.alloc(HEADER_BYTES), 0, HEADER_BYTES, 0);
+        const sinceMs = sinceOf(buffer);
+        return sinceMs === null ? null : new RingFile(fileHandle, sinceMs).#resume(nowMs);
+      });
+      if (resumed !== null) return resumed;
+      await fileHandle.close();
       reportProblem(file, 'damaged');
       await rename(file, asidePath(file));
     }
     const handle = await open(file, 'wx+', 0o600);
-    try {
-      await handle.write(headerOf(nowMs), 0, HEADER_BYTES, 0);
-    } catch (error) {
-      await handle.close();
-      // The next attempt would report the empty file as corrupt.
-      await rm(file, { force: true });
-      throw error;
-    }
-    return new RingFile(handle, nowMs);
+    return CloseStack.open(async (stack) => {
+      // The next attempt would report an empty file as corrupt.
+      stack.defer(() => rm(file, { force: true }));
+      await stack.use(handle).write(headerOf(nowMs), 0, HEADER_BYTES, 0);
+      return new RingFile(handle, nowMs);
+    });
   }
 
   /**

@@ -1,4 +1,5 @@
 import { type FileHandle, open, stat } from 'node:fs/promises';
+import { CloseStack } from '@vivarium/base';
 import { HEAD_BYTES, isGzip, logEncodingOf, unpackedTail } from './packed-text.ts';
 
 const CHUNK = 262_144;
@@ -85,15 +86,10 @@ export class FollowedFile {
       this.#packed = null;
       this.#start(0);
     }
-    if (this.#file === null) {
-      const handle = await open(path, 'r');
-      try {
-        this.#file = { handle, inode: (await handle.stat()).ino };
-      } catch (error) {
-        await handle.close();
-        throw error;
-      }
-    }
+    this.#file ??= await CloseStack.open(async (stack) => {
+      const handle = stack.use(await open(path, 'r'));
+      return { handle, inode: (await handle.stat()).ino };
+    });
     if (size < this.#at) this.#start(0);
     if (size - this.#at > tailBytes) this.#start(size - tailBytes);
     const before = this.#at;
