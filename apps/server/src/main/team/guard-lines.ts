@@ -9,7 +9,7 @@ import { isLimited, isOn } from '../../auth/access/access-rules.ts';
 import { roleGrants } from '../../auth/access/roles.ts';
 import { seenFrom } from '../../base/chroot.ts';
 import { isCoveredBy } from '../../base/mask-pattern.ts';
-import { NO_TWINS, type TwinGuards } from '../../base/team-settings.ts';
+import { NO_TWINS } from '../../base/team-settings.ts';
 import { ALWAYS_PROTECTED } from '../../writes/guard/always-protected.ts';
 import { decideMode } from '../../writes/guard/decide-mode.ts';
 
@@ -27,7 +27,7 @@ export function guardLines(team: DeclaredTeam, ensemble: DeclaredEnsemble, twins
   const withChroot = (path: string): string => movedPath(path, '/', chroot ?? '/');
   const approver = writes.approver === 'person' ? 'a second person' : 'a second person or a token';
   const masks = allMasksOf(ensemble, twins);
-  const visible = describeVisibleValues(ensemble, twins);
+  const visible = describeVisibleValues(masks);
   const rows = {
     'Safe mode': least === null ? `${mode}, unless changed in the dashboard` : `${mode} (${least.setting})`,
     Chroot: chroot ?? 'none',
@@ -46,13 +46,12 @@ export function guardLines(team: DeclaredTeam, ensemble: DeclaredEnsemble, twins
   ];
 }
 
-function allMasksOf({ mask, chroot = '/' }: DeclaredEnsemble, twins: TwinGuards): string[] {
+export function allMasksOf({ mask, chroot = '/' }: DeclaredEnsemble, twins = NO_TWINS): string[] {
   return [...mask, ...twins.mask.map((path) => movedPath(path, '/', chroot))];
 }
 
 /** Names the subtrees of which the masks with a `*` hide only a part; null if there are none. */
-export function describeVisibleValues(ensemble: DeclaredEnsemble, twins = NO_TWINS): string | null {
-  const masks = allMasksOf(ensemble, twins);
+export function describeVisibleValues(masks: readonly string[]): string | null {
   const tops = masks
     .filter(hasWildcards)
     .map((each) => each.slice(0, each.indexOf('/*')) || '/')

@@ -3,7 +3,7 @@ import type { EventLogger } from '../../base/log-event.ts';
 import { type ConnectedEnsemble, declaredEnsemble } from '../../source/connection/connected-ensemble.ts';
 import { openConnected } from '../open-connected.ts';
 import type { DashboardServer } from '../server.ts';
-import { describeVisibleValues } from './guard-lines.ts';
+import { allMasksOf, describeVisibleValues } from './guard-lines.ts';
 import type { TeamFile } from './team-file.ts';
 import { TwinSearch } from './twin-search.ts';
 
@@ -62,7 +62,7 @@ export class TeamEnsembles {
   #logVisibleValues(ensemble: DeclaredEnsemble): void {
     const { settings, logEvent } = this.#options;
     const { name } = ensemble;
-    const visible = describeVisibleValues(ensemble, settings.twinGuardsOf(name));
+    const visible = describeVisibleValues(allMasksOf(ensemble, settings.twinGuardsOf(name)));
     if (visible !== null && visible !== this.#visible.get(name))
       logEvent('notice', { ensemble: name, text: `Visible: ${visible}` });
     this.#visible.set(name, visible);
