@@ -31,9 +31,10 @@ export function recordsOf(log: Buffer): LogRecord[] {
   return records;
 }
 
+export const zxidOf = (file: string): number => Number.parseInt(basename(file).split('.')[1] ?? '', 16);
+
 /** Returns the paths of the logs or snapshots in a member's folder, oldest first. */
 export function filesIn(dir: string, prefix: 'log' | 'snapshot'): string[] {
-  const zxidOf = (file: string): number => Number.parseInt(basename(file).split('.')[1] ?? '', 16);
   return readdirSync(dir, { recursive: true, encoding: 'utf8' })
     .filter((file) => basename(file).startsWith(`${prefix}.`))
     .map((file) => join(dir, file))

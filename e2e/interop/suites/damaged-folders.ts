@@ -28,7 +28,7 @@ import {
 } from '../../harness/index.ts';
 import { isRelease } from '../form.ts';
 import type { Suite, SuiteReport } from '../report.ts';
-import { type Base, DAMAGE_KINDS, filesIn, recordsOf, Vandal } from './damage-kinds.ts';
+import { type Base, DAMAGE_KINDS, filesIn, recordsOf, Vandal, zxidOf } from './damage-kinds.ts';
 
 const VERSION = NEWEST_APACHE;
 const CASES = isRelease ? 200 : 20;
@@ -112,8 +112,8 @@ async function writeBase(apache: Apache, base: Base): Promise<string> {
     assert.match(await apache.run(base === 'hoard' ? 'hoard' : 'fill', dir, base), /^serves/);
   // Apache takes snapshots at random. One that ends with the last transaction would leave no digest to compare.
   const newest = filesIn(dir, 'snapshot').at(-1) ?? assert.fail();
-  const zxid = Number.parseInt(/snapshot\.(\w+)/.exec(newest)?.[1] ?? '', 16);
-  if (base !== 'hoard' && zxid > Math.max(...digestsOf(dir).keys()) - SNAPSHOT_MARGIN) rmSync(newest);
+  if (base !== 'hoard' && zxidOf(newest) > Math.max(...digestsOf(dir).keys()) - SNAPSHOT_MARGIN)
+    rmSync(newest);
   return dir;
 }
 

@@ -283,7 +283,7 @@ describe('the page Ensemble', () => {
     const entry = { kind: 'event', atMs: 0, facts, who: null, failover: null, job: null, writes: null };
     bench.answers['/activity/latest'] = () => ({ entries: [entry], more: false });
     await bench.show(<EnsemblePage />, 'ensemble?member=1');
-    expect(textOf('member-details')).toContain('Client connections: 110 before the outage, 90 after');
+    expect(textOf('member-details')).toContain('Client connections: 110 before the outage, 90 after (at');
     await bench.go('ensemble?member=3');
     expect(textOf('member-details')).toContain('No events recorded');
   });
