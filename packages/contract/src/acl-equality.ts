@@ -5,6 +5,10 @@ export function isMaskedAcl(acl: readonly AclView[]): boolean {
   return acl.some(({ scheme, id }) => scheme === 'digest' && id.endsWith(':x'));
 }
 
+export function hasDigest(acl: readonly AclView[]): boolean {
+  return acl.some(({ scheme }) => scheme === 'digest');
+}
+
 /** Masks the hash in each digest id as servers do. */
 export function maskDigests(acl: readonly AclView[]): AclView[] {
   return acl.map((entry) =>

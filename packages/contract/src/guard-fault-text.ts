@@ -22,6 +22,10 @@ export const GUARD_FAULT_TEXTS = {
     meaning: 'Nothing was written because masked values would become visible to every viewer at {about}.',
     next: 'Add {about} to “mask” for this ensemble in vivarium.yaml, and try again. To publish the values, remove their current mask instead.',
   },
+  HASH_HIDDEN: {
+    meaning: 'The ACL of {about} has a password hash that only its editors may copy.',
+    next: 'Leave that znode out, or ask your Vivarium administrator for the editor role there.',
+  },
   UNMASKS: {
     meaning: 'This writes masked values back to {about}, where every viewer will see them.',
     next: 'Add {about} to “mask” in vivarium.yaml first, or confirm anyway. Scripts confirm with guard.unmask.',

@@ -1,4 +1,5 @@
-import { type AclView, maskDigests } from '@vivarium/contract';
+import { type AclView, hasDigest, isMaskedAcl, maskDigests } from '@vivarium/contract';
+import { apiError } from '../../base/faults.ts';
 import type { EnsembleAuthorizer, Principal } from '../../base/principal.ts';
 
 /**
@@ -16,4 +17,15 @@ export function withShownAcl<View extends { readonly path: string; readonly acl:
   view: View,
 ): View {
   return maySeeHashes(may, principal, view.path) ? view : { ...view, acl: maskDigests(view.acl) };
+}
+
+/** Refuses to copy hashes that somebody may not see, because the ACL of the copy would show them. @throws HASH_HIDDEN */
+export function permitAclCopy(
+  may: EnsembleAuthorizer,
+  principal: Principal,
+  path: string,
+  acl: readonly AclView[],
+): void {
+  if (hasDigest(acl) && !isMaskedAcl(acl) && !maySeeHashes(may, principal, path))
+    throw apiError('HASH_HIDDEN', { about: path });
 }

@@ -12,6 +12,7 @@ import {
   type UploadResult,
 } from '@vivarium/contract';
 import { commonAncestor, joinPath, matcherBelow, movedPath, Perms, parentOrNull } from '@vivarium/jute';
+import { permitAclCopy } from '../../auth/access/acl-hashes.ts';
 import { requireReveal } from '../../auth/access/masks.ts';
 import { recordMaskedUse } from '../../auth/access/record-reveal.ts';
 import type { Author } from '../../base/author.ts';
@@ -34,6 +35,7 @@ export interface ChoiceDeps {
 }
 
 interface DifferenceSelection {
+  readonly author: Author;
   readonly here: EnsembleHandle;
   readonly other: EnsembleHandle;
   readonly compared: CompareBody;
@@ -48,7 +50,7 @@ interface DifferenceSelection {
  * Stores the other side's state of the chosen differences as an upload. Importing it applies them, with the review,
  * approval and undo of any import.
  *
- * @throws PLAN_NOT_READY, NO_RIGHT, SUBTREE_CHANGED, NOAUTH, and the errors of `UploadStore.save`
+ * @throws PLAN_NOT_READY, NO_RIGHT, SUBTREE_CHANGED, NOAUTH, HASH_HIDDEN, and the errors of `UploadStore.save`
  */
 export async function storeChosen(
   { ensembleHandles, jobs, uploads }: ChoiceDeps,
@@ -72,6 +74,7 @@ export async function storeChosen(
   if (!here.may(author, 'edit', root)) throw apiError('NO_RIGHT', { about: 'edit' });
   const isExcluded = matcherBelow(compared.otherPath, excluded);
   const choice = {
+    author,
     here,
     other,
     compared,
@@ -138,7 +141,7 @@ async function* readExportLines(
   choice: DifferenceSelection,
   { what, path: top, detail }: JobItem,
 ): AsyncGenerator<{ found: { path: string }[] }> {
-  const { here, other, compared, withAcls, zxids } = choice;
+  const { author, here, other, compared, withAcls, zxids } = choice;
   const current = await readNode(here, top, { data: false, acl: true });
   const hasChanged = ({ stat }: SubtreeNode, side: 0 | 1): boolean => stat.mzxid > (zxids[side] ?? 0);
   if (current === null ? what === 'differs' : hasChanged(current.node, 0)) throw apiError('SUBTREE_CHANGED');
@@ -154,6 +157,7 @@ async function* readExportLines(
     const keepsOwn = withAcls || (isPublic && !isReadByAnyone(acl));
     // An ACL whose hashes the server hides would lock out the users that it names.
     if (keepsOwn && isMaskedAcl(acl)) throw apiError('NOAUTH', { about: source });
+    if (keepsOwn) permitAclCopy(other.may, author, source, acl);
     const { cversion, numChildren, isKeeper } = stat;
     const difference = {
       path: movedPath(source, compared.otherPath, compared.path),

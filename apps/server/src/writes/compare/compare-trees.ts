@@ -1,6 +1,7 @@
 import { type Visit, type WalkOptions, walk } from '@vivarium/client';
 import { JOB_NODES_MAX } from '@vivarium/contract';
 import { hex64, joinPath, movedPath } from '@vivarium/jute';
+import { maySeeHashes } from '../../auth/access/acl-hashes.ts';
 import { recordMaskedUse } from '../../auth/access/record-reveal.ts';
 import { apiError } from '../../base/faults.ts';
 import { bulkReader, valueBytes } from '../../tree/tree-reader.ts';
@@ -74,7 +75,9 @@ export async function compareTrees(job: Job<'compare'>, ensembleHandles: Ensembl
         else if (a === null || b === null) job.add(missing.add(a === null ? 'onlyOther' : 'onlyHere', path));
         else {
           const isHidden = (await isMaskedHere(path)) || (await isMaskedInOther(toOther(path)));
-          const { what, detail } = nodeDifference(a, b, { isHidden, hasSequence });
+          const isHashHidden =
+            maySeeHashes(here.may, author, path) !== maySeeHashes(other.may, author, toOther(path));
+          const { what, detail } = nodeDifference(a, b, { isHidden, isHashHidden, hasSequence });
           job.add(what);
           const bytes = Math.max(a.stat.dataLength, b.stat.dataLength);
           if (what !== 'equal') job.item(what, path, { detail, bytes });

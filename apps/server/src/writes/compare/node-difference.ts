@@ -1,5 +1,5 @@
 import { lineName } from '@vivarium/base';
-import { counterBoundsOf, isSameAcl } from '@vivarium/contract';
+import { counterBoundsOf, hasDigest, isSameAcl, maskDigests } from '@vivarium/contract';
 import type { SubtreeNode } from '../jobs/read-subtree.ts';
 
 export interface NodeDifference {
@@ -10,6 +10,8 @@ export interface NodeDifference {
 interface Circumstances {
   /** Whether the value of either znode is masked. */
   readonly isHidden: boolean;
+  /** Whether the author may see, and so choose, the hashes in only one of the ACLs. Equality would confirm a guess. */
+  readonly isHashHidden: boolean;
   readonly hasSequence: boolean;
 }
 
@@ -22,15 +24,17 @@ export function mayHaveSequence(a: readonly string[], b: readonly string[]): boo
 export function nodeDifference(
   a: SubtreeNode,
   b: SubtreeNode,
-  { isHidden, hasSequence }: Circumstances,
+  { isHidden, isHashHidden, hasSequence }: Circumstances,
 ): NodeDifference {
   const data = isDataSame(a, b, isHidden);
-  const acl = a.acl === undefined || b.acl === undefined ? null : isSameAcl(a.acl, b.acl);
+  const own = isHashHidden && a.acl !== undefined ? maskDigests(a.acl) : a.acl;
+  const acl = own === undefined || b.acl === undefined ? null : isSameAcl(own, b.acl);
   const aspects = { data, acl, counter: !hasSequence || isCounterSame(a, b), kind: isKindSame(a, b) };
   const differing = Object.entries(aspects).flatMap(([name, isSame]) => (isSame === false ? name : []));
   if (data === false && !a.data?.length && !b.data?.length) differing.push('null');
   if (differing.length > 0) return { what: 'differs', detail: differing.join(' ') };
-  const fault = a.fault ?? b.fault ?? (data === null ? 'MASKED' : null);
+  const isMasked = data === null || (isHashHidden && hasDigest(own ?? []));
+  const fault = a.fault ?? b.fault ?? (isMasked ? 'MASKED' : null);
   return { what: fault === null ? 'equal' : 'uncompared', detail: fault };
 }
 

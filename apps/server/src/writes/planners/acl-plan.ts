@@ -1,4 +1,4 @@
-import { isMaskedAcl, isSameAcl } from '@vivarium/contract';
+import { hasDigest, isMaskedAcl, isSameAcl } from '@vivarium/contract';
 import { Perms } from '@vivarium/jute';
 import { isWider } from '../acl/acl-rules.ts';
 import { readSubtree } from '../jobs/read-subtree.ts';
@@ -18,9 +18,12 @@ export async function planAcls({ job, context, draft }: PlannerContext<'aclPlan'
     for (const { path, stat, hasStat, acl: before = null, fault } of chunk) {
       // The data may change meanwhile: otherwise a subtree in use could never be restricted as a whole.
       const expects = { czxid: stat.czxid, aversion: stat.aversion };
+      // Comparing a hash that the author may not see would confirm a guessed password.
+      const known =
+        before !== null && hasDigest(before) && !context.showsHashes(job.author, path) ? null : before;
       if (hasStat && stat.aversion !== (aversion ?? stat.aversion))
         draft.leaveOut('failed', path, 'BADVERSION');
-      else if (!setsEqual && before !== null && !isMaskedAcl(before) && isSameAcl(before, after))
+      else if (!setsEqual && known !== null && !isMaskedAcl(known) && isSameAcl(known, after))
         draft.addSame(path, expects);
       else if (refusal !== null || !hasStat) draft.leaveOut('failed', path, refusal ?? 'NOAUTH');
       else {
@@ -32,7 +35,7 @@ export async function planAcls({ job, context, draft }: PlannerContext<'aclPlan'
           acl: after,
           undo,
         });
-        if (before === null || isWider(after, before)) warnings.unshift('wider');
+        if (known === null || isWider(after, known)) warnings.unshift('wider');
         draft.add({ op: 'change', path, expects, acl: { before, after }, ...warningsField(warnings) });
         report.add('change');
         report.item('change', path, { detail: 'acl' });

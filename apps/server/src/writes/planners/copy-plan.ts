@@ -1,5 +1,6 @@
 import { isMaskedAcl } from '@vivarium/contract';
 import { movedPath } from '@vivarium/jute';
+import { permitAclCopy } from '../../auth/access/acl-hashes.ts';
 import { maskPredicateFor } from '../../auth/access/masks.ts';
 import { apiError } from '../../base/faults.ts';
 import { systemPathOf } from '../jobs/ensemble-handles.ts';
@@ -43,6 +44,7 @@ export async function planCopy(planning: PlannerContext<'copyPlan' | 'copy' | 'm
     kind: 'copy',
     read,
     isMasked,
+    showsHashes: (path) => context.showsHashes(job.author, path),
     unmasks: unmaskTestOf(job, context),
     checks,
     isExact: false,
@@ -72,6 +74,7 @@ export async function planCopy(planning: PlannerContext<'copyPlan' | 'copy' | 'm
     for (const node of chunk) {
       const { path, stat, made, acl, fault } = node;
       if (node.hasStat && hasChanged(path, stat)) throw apiError('SUBTREE_CHANGED');
+      if (made.kind !== 'ephemeral') permitAclCopy(sourceEnsemble.may, job.author, path, acl ?? []);
       if (!isForeign) checks.see(acl ?? null);
       if (containers.see(node)) report.add('likelyContainers');
       if (fault === null && !made.isKnown) report.add('kindUnknown');

@@ -43,6 +43,7 @@ export async function planImport(planning: PlannerContext<'importPlan' | 'import
     isForeign: true,
     read: currentReaderOf(job, context),
     isMasked: (path) => context.isMasked(job.author, path),
+    showsHashes: (path) => context.showsHashes(job.author, path),
     unmasks: ({ path }) =>
       isWithin(path, target) && wasMasked(movedPath(path, target, root)) && !isMasked(path),
     checks,

@@ -1,6 +1,13 @@
 import { inParallel } from '@vivarium/base';
 import { createRequestBytes, OPEN_ACL, setRequestBytes } from '@vivarium/client';
-import { type AclView, isOpenEntry, isSameAcl, maskDigests, type PlanWarning } from '@vivarium/contract';
+import {
+  type AclView,
+  hasDigest,
+  isOpenEntry,
+  isSameAcl,
+  maskDigests,
+  type PlanWarning,
+} from '@vivarium/contract';
 import { Perms, parentOf, parentOrNull } from '@vivarium/jute';
 import type { MaskPredicate } from '../../tree/masked-tree.ts';
 import { isOpenAcl, isWider, isWiderForAnyone } from '../acl/acl-rules.ts';
@@ -25,6 +32,8 @@ export interface TargetOptions {
   readonly read: (path: string) => Promise<CurrentNodeResult>;
   /** Whether a value is masked for the author, so that comparing it would confirm a guess. */
   readonly isMasked: MaskPredicate;
+  /** Whether the author may see the hashes in a znode's ACL. Needed if the author chooses the ACLs of the source. */
+  readonly showsHashes?: (path: string) => boolean;
   /** Null for a plan that is only counted. */
   readonly checks: StepChecks | null;
   /** A copy overwrites nothing. A restore is not held to the limits of new paths, because any client may exceed them. */
@@ -121,7 +130,10 @@ export class TargetPlanner {
       const current = currentNodes.get(node) ?? null;
       this.#options.onCompared?.(node, current);
       const parent = await this.#plan(node, current);
-      if (node.hasChildren) this.#parents.set(node.path, parent);
+      if (!node.hasChildren) continue;
+      const { bound } = parent;
+      const isHidden = bound !== null && this.#hidesHashes(node.path, bound);
+      this.#parents.set(node.path, isHidden ? { ...parent, bound: maskDigests(bound) } : parent);
     }
     await this.#draft.flush();
   }
@@ -219,13 +231,11 @@ export class TargetPlanner {
     const { path, data, hasChildren, counter } = node;
     const { checks, kind, keepsAcls, isMasked, isUnseen } = this.#options;
     const wanted = (keepsAcls === true ? null : node.acl) ?? (current.isUnfinished ? current.acl : null);
-    const acl = wanted === null ? null : this.#storable(wanted, current.acl);
+    const known = current.acl === null || this.#hidesHashes(path, current.acl) ? null : current.acl;
+    const acl = wanted === null ? null : this.#storable(wanted, known);
     const isAclSame =
       acl === null ||
-      (typeof acl !== 'string' &&
-        !current.isUnfinished &&
-        current.acl !== null &&
-        isSameAcl(acl, current.acl));
+      (typeof acl !== 'string' && !current.isUnfinished && known !== null && isSameAcl(acl, known));
     const isKindSame = hasSameKind(node, current);
     this.#countIgnoredAcl(node, current.acl);
     if (isDataSame && isAclSame && isKindSame) {
@@ -238,7 +248,7 @@ export class TargetPlanner {
     if (!isDataSame && (await checks?.fits(setRequestBytes(path, data?.length ?? 0))) === false)
       return this.#leaveOut('failed', node, TOO_LARGE_DATA, current);
     const after = isAclSame ? undefined : acl;
-    const widens = after !== undefined && (current.acl === null || isWider(after, current.acl));
+    const widens = after !== undefined && (known === null || isWider(after, known));
     if (isUnseen?.(current, widens)) return this.#leaveOut('failed', node, 'SUBTREE_CHANGED', current);
     const bytes = current.stat.dataLength;
     const perms = (isDataSame ? 0 : Perms.write) | (isAclSame ? 0 : Perms.admin);
@@ -267,6 +277,11 @@ export class TargetPlanner {
     // The user may still choose not to overwrite, so children are judged by the narrower ACL.
     const narrower = widens ? current.acl : after;
     return { state: 'existing', acl: narrower, bound: narrower, possibleAcls: [current.acl, after] };
+  }
+
+  /** Whether comparing an ACL would confirm a guessed password to somebody who may not see its hash. */
+  #hidesHashes(path: string, acl: readonly AclView[]): boolean {
+    return hasDigest(acl) && this.#options.showsHashes?.(path) === false;
   }
 
   /** Counts a znode that gets or keeps an ACL other than the one in the source. */

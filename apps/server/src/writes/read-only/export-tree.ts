@@ -5,6 +5,7 @@ import { createInterface } from 'node:readline';
 import {
   type AclView,
   type ExportTail,
+  hasDigest,
   isMaskedAcl,
   maskDigests,
   type TextExportedNode,
@@ -75,7 +76,7 @@ export async function exportTree(job: Job<'export'>, context: ReadJobContext): P
 /** Masks the hashes that the author may not see, and lists each ACL without them, because an import refuses it. */
 function withShownAcl(job: Job<'export'>, context: ReadJobContext, node: SubtreeNode): SubtreeNode {
   const { path, acl } = node;
-  if (acl === undefined || !acl.some(({ scheme }) => scheme === 'digest')) return node;
+  if (acl === undefined || !hasDigest(acl)) return node;
   const shown = context.showsHashes(job.author, path) ? acl : maskDigests(acl);
   if (isMaskedAcl(shown)) {
     job.add('hashless');

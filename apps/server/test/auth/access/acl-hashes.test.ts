@@ -1,13 +1,15 @@
 import { createHash } from 'node:crypto';
 import { ZooKeeper } from '@vivarium/client';
-import type { JobResult, JobView } from '@vivarium/contract';
+import { type JobResult, type JobView, UPLOAD_TYPE, type UploadResult } from '@vivarium/contract';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { Asker } from '../../asker.ts';
+import { send } from '../../send.ts';
 import { declared, line, signedIn, TestSettings } from './team.ts';
 import { startTeamPage, type TeamPage } from './team-page.ts';
 
 const API = '/api/c/pay';
 const HASH = createHash('sha1').update('ann:secret').digest('base64');
+const GUESSES = { right: HASH, wrong: createHash('sha1').update('ann:guess').digest('base64') };
 const PEOPLE = [
   ['vic', false],
   ['mira', false],
@@ -16,6 +18,10 @@ const PEOPLE = [
 
 let page: TeamPage;
 const as = (name: string): Asker => page.as(signedIn(`local:${name}`));
+const aclWith = (hash: string) => [
+  { scheme: 'digest', id: `ann:${hash}`, perms: 31 },
+  { scheme: 'ip', id: '127.0.0.1', perms: 31 },
+];
 
 beforeAll(async () => {
   const lines = [
@@ -26,14 +32,20 @@ beforeAll(async () => {
   page = await startTeamPage(new TestSettings([declared('pay')], lines));
   const zk = new ZooKeeper(page.member);
   await zk.connect();
-  const acl = [
-    { scheme: 'digest', id: `ann:${HASH}`, perms: 31 },
-    { scheme: 'ip', id: '127.0.0.1', perms: 31 },
-  ];
-  await zk.create('/app', 'v', { acl });
+  await zk.create('/app', 'v', { acl: aclWith(HASH) });
+  await zk.create('/elsewhere');
+  for (const [name, hash] of Object.entries(GUESSES))
+    await zk.create(`/elsewhere/${name}`, 'v', { acl: aclWith(hash) });
   await zk.close();
 });
 afterAll(() => page.close());
+
+async function ended(name: string, route: string, body: object): Promise<JobView> {
+  const { id } = (await as(name).post(`${API}/${route}`, body)).json<JobResult>().job;
+  const job = async () => (await as(name).get(`${API}/jobs/one?id=${id}`)).json<JobResult>().job;
+  await expect.poll(async () => (await job()).state).not.toBe('running');
+  return job();
+}
 
 it.each(PEOPLE)('shows %s the hash in an ACL only with the right to change it: %s', async (name, isShown) => {
   const answers = [
@@ -48,10 +60,73 @@ it.each(PEOPLE)('shows %s the hash in an ACL only with the right to change it: %
 it.each(PEOPLE.slice(1))(
   'exports the hash for %s only with the right to change it: %s',
   async (name, isShown) => {
-    const { id } = (await as(name).post(`${API}/transfer/export`, { path: '/app' })).json<JobResult>().job;
-    const job = async () => (await as(name).get(`${API}/jobs/one?id=${id}`)).json<{ job: JobView }>().job;
-    await expect.poll(async () => (await job()).state).toBe('done');
+    const { id, state, counts } = await ended(name, 'transfer/export', { path: '/app' });
+    expect(state).toBe('done');
     expect((await as(name).get(`${API}/jobs/file?id=${id}`)).text).toContain(isShown ? HASH : 'ann:x');
-    expect(new Map((await job()).counts).get('hashless')).toBe(isShown ? undefined : 1);
+    expect(new Map(counts).get('hashless')).toBe(isShown ? undefined : 1);
+  },
+);
+
+/** Runs a job that only reads, and returns what its author learns from it. */
+async function findings(name: string, route: string, body: object) {
+  const { id, counts } = await ended(name, route, body);
+  const pages = ['items', 'plan'].map(
+    async (part) => (await as(name).get(`${API}/jobs/${part}?id=${id}`)).text,
+  );
+  return { counts, pages: (await Promise.all(pages)).join().replaceAll(id, '') };
+}
+
+/** Previews the import of `/elsewhere/GUESS`, which has the guessed hash in its ACL. */
+async function importPreview(name: string, guess: string, target: string, keepAcls: boolean) {
+  const { id } = await ended('ed', 'transfer/export', { path: `/elsewhere/${guess}` });
+  const { text: body } = await as('ed').get(`${API}/jobs/file?id=${id}`);
+  const headers = { ...as(name).headers, 'content-type': UPLOAD_TYPE };
+  const sent = await send(`${page.base}${API}/transfer/upload`, { method: 'POST', headers, body });
+  return findings(name, 'transfer/import-plan', {
+    upload: sent.json<UploadResult>().upload,
+    target,
+    keepAcls,
+  });
+}
+
+const WAYS_TO_GUESS = {
+  'an import of its ACL': (name: string, guess: string) => importPreview(name, guess, '/app', false),
+  'an import of a child': (name: string, guess: string) => importPreview(name, guess, '/app/new', true),
+  'a change of its ACL': (name: string, guess: 'right' | 'wrong') =>
+    findings(name, 'bulk/acl-plan', { path: '/app', acl: aclWith(GUESSES[guess]) }),
+  'a comparison': (name: string, guess: string) =>
+    findings(name, 'transfer/compare', { path: '/app', otherPath: `/elsewhere/${guess}` }),
+};
+
+it.each(Object.entries(WAYS_TO_GUESS))(
+  'confirms a guessed hash through %s only to those who may see it',
+  async (_, tryAs) => {
+    expect(await tryAs('mira', 'right')).toEqual(await tryAs('mira', 'wrong'));
+    expect(await tryAs('ed', 'right')).not.toEqual(await tryAs('ed', 'wrong'));
+  },
+);
+
+it.each(PEOPLE.slice(1))(
+  'lets %s copy a hash to a znode of their own only if they may see it: %s',
+  async (name, isShown) => {
+    const target = `/elsewhere/copy-of-${name}`;
+    const { fault } = await ended(name, 'bulk/copy', { kind: 'copy', path: '/app', target });
+    expect(fault?.code).toBe(isShown ? undefined : 'HASH_HIDDEN');
+    expect((await as(name).get(`${API}/tree/node?path=${target}`)).text.includes(HASH)).toBe(isShown);
+  },
+);
+
+it.each(PEOPLE.slice(1))(
+  'lets %s apply a compared ACL only if they may see its hash: %s',
+  async (name, isShown) => {
+    const { id } = await ended(name, 'transfer/compare', { path: '/elsewhere', otherPath: '/app' });
+    const answer = await as(name).post(`${API}/transfer/choose-differences`, {
+      id,
+      paths: ['/elsewhere'],
+      withAcls: true,
+    });
+    expect(answer.json()).toMatchObject(
+      isShown ? { root: '/elsewhere' } : { code: 'HASH_HIDDEN', about: '/app' },
+    );
   },
 );

@@ -227,6 +227,10 @@ export const zhFaults: Record<FaultCode, FaultText> = {
     meaning: '未写入任何内容：已隐藏的值写入 {about} 后，所有查看者都能看到。',
     next: '请在 vivarium.yaml 中把 {about} 加入此集群的 mask，然后重试。如果确实要公开这些值，请移除它们现有的 mask。',
   },
+  HASH_HIDDEN: {
+    meaning: '{about} 的 ACL 含有密码哈希，只有能编辑该 znode 的人才能复制。',
+    next: '请排除该 znode，或向此 Vivarium 的管理员申请该路径的 editor 角色。',
+  },
   UNMASKS: {
     meaning: '此操作会把已隐藏的值写回未设置隐藏的 {about}，所有查看者都能看到。',
     next: '请先在 vivarium.yaml 中把 {about} 加入 mask；也可以直接确认。脚本通过 guard.unmask 确认。',
