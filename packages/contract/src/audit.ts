@@ -101,7 +101,7 @@ export const auditRecord = Type.Object(
     expectsVersion: orNull(Type.Integer()),
     oldSha256: orNull(Type.String()),
     newSha256: orNull(Type.String()),
-    /** Present if both hashes are null because the znode's value is masked for the reader. */
+    /** Present if both hashes are null because the reader may not see the znode's value, or the hashes in its ACL. */
     isMasked,
     reason: orNull(Type.String()),
     ticket: orNull(Type.String()),

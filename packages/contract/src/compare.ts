@@ -7,8 +7,9 @@ import { noExtraKeys, znodePath } from './scalars.ts';
  * Starts a `compare` job: the subtree at `path` against the one at `otherPath`, in this ensemble or in `ensemble`.
  * Its `counts`, and the `what` of its items, whose paths are those below `path`:
  * - differs: `detail` lists what differs, separated by blanks: data, acl, counter (of sequential children), kind.
+ *   It ends with HASH_HIDDEN if the hashes in the ACLs were not compared.
  * - onlyHere, onlyOther: a missing subtree is one item, with its size in `nodes`.
- * - uncompared: `detail` is NOAUTH, or MASKED for masked values of equal size.
+ * - uncompared: `detail` is NOAUTH, MASKED for masked values of equal size, or HASH_HIDDEN for a digest ACL.
  * - equal; skipped (ephemeral znodes): counts only.
  */
 export const compareBody = Type.Object(

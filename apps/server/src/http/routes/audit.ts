@@ -1,5 +1,6 @@
 import type { AuditQuery, AuditRecord } from '@vivarium/contract';
 import { isAllowed } from '../../auth/access/access-rules.ts';
+import { maySeeHashes } from '../../auth/access/acl-hashes.ts';
 import { maskPredicateFor } from '../../auth/access/masks.ts';
 import { withPastRules } from '../../auth/access/past-rules.ts';
 import type { EnsembleRules } from '../../auth/access/rules.ts';
@@ -35,8 +36,10 @@ export const auditRoutes = (deps: AuditRouteDeps): Routes =>
           ...(deps.undo.isUndone(record.job ?? undoId(record.seq)) && { isUndone: true }),
         }),
       );
-      const maskPredicateOf = ({ at }: AuditRecord): MaskPredicate =>
-        maskPredicateFor(withPastRules(deps, { sinceMs: Date.parse(at) }), principal);
+      const maskPredicateOf = ({ op, at }: AuditRecord): MaskPredicate =>
+        op === 'setACL'
+          ? (path) => !maySeeHashes(deps.may, principal, path)
+          : maskPredicateFor(withPastRules(deps, { sinceMs: Date.parse(at) }), principal);
       return {
         ...page,
         records: records.map((record) => withoutMaskedHashes(record, maskPredicateOf(record))),
@@ -45,11 +48,11 @@ export const auditRoutes = (deps: AuditRouteDeps): Routes =>
     'GET /api/audit/check': async () => checkAudit(deps.audit.path, await deps.audit.syncEnd()),
   });
 
-/** Removes the hashes of a masked value. They are not salted, so guesses could be tested against them. */
+/** Removes the hashes of a masked value, or of an ACL. They are not salted, so guesses could be tested against them. */
 function withoutMaskedHashes(record: AuditRecord, isMasked: MaskPredicate): AuditRecord {
-  const { op, path, oldSha256, newSha256 } = record;
-  const hasDataHash = op !== 'setACL' && (oldSha256 !== null || newSha256 !== null);
-  if (!hasDataHash || path === null || !isMasked(path)) return record;
+  const { path, oldSha256, newSha256 } = record;
+  const hasHash = oldSha256 !== null || newSha256 !== null;
+  if (!hasHash || path === null || !isMasked(path)) return record;
   return { ...record, oldSha256: null, newSha256: null, isMasked: true };
 }
 

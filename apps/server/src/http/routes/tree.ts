@@ -1,5 +1,5 @@
 import { parentOf } from '@vivarium/jute';
-import { withShownAcl } from '../../auth/access/acl-hashes.ts';
+import { permitAclCopy, withShownAcl } from '../../auth/access/acl-hashes.ts';
 import { type MaskDeps, maskPredicateFor, permitReveal } from '../../auth/access/masks.ts';
 import { withPastRules } from '../../auth/access/past-rules.ts';
 import { recordReveal } from '../../auth/access/record-reveal.ts';
@@ -87,12 +87,15 @@ export const treeRoutes = (deps: TreeRouteDeps): Routes =>
       if (body.guard?.lockOut !== true) checkKeeperStoresAcl(own ?? [], deps.writes.keeperRelease);
       // The path of a sequential znode may end in a slash.
       const parent = parentOf(`${body.path}0`);
-      const acl = own ? withHashes(own) : (await deps.writer.inheritedAcl(parent, deps.identity)).acl;
+      const { path: from, acl } = own
+        ? { path: null, acl: withHashes(own) }
+        : await deps.writer.inheritedAcl(parent, deps.identity);
       if (acl.length === 0) {
         // Do not ask for an ACL if the guard will reject the write anyway.
         deps.writes.permit(body.path, author);
         throw apiError('ACL_NEEDED');
       }
+      if (from !== null && deps.may(author, 'edit', body.path)) permitAclCopy(deps.may, author, from, acl);
       const { value: made, ...offer } = await deps.writer.create({ ...body, acl }, author);
       return { path: made.path, ...offer };
     },

@@ -32,9 +32,9 @@ export function nodeDifference(
   const aspects = { data, acl, counter: !hasSequence || isCounterSame(a, b), kind: isKindSame(a, b) };
   const differing = Object.entries(aspects).flatMap(([name, isSame]) => (isSame === false ? name : []));
   if (data === false && !a.data?.length && !b.data?.length) differing.push('null');
-  if (differing.length > 0) return { what: 'differs', detail: differing.join(' ') };
-  const isMasked = data === null || (isHashHidden && hasDigest(own ?? []));
-  const fault = a.fault ?? b.fault ?? (isMasked ? 'MASKED' : null);
+  const hashFault = isHashHidden && acl === true && hasDigest(own ?? []) ? 'HASH_HIDDEN' : null;
+  if (differing.length > 0) return { what: 'differs', detail: differing.concat(hashFault ?? []).join(' ') };
+  const fault = a.fault ?? b.fault ?? (data === null ? 'MASKED' : hashFault);
   return { what: fault === null ? 'equal' : 'uncompared', detail: fault };
 }
 

@@ -231,11 +231,16 @@ export class TargetPlanner {
     const { path, data, hasChildren, counter } = node;
     const { checks, kind, keepsAcls, isMasked, isUnseen } = this.#options;
     const wanted = (keepsAcls === true ? null : node.acl) ?? (current.isUnfinished ? current.acl : null);
-    const known = current.acl === null || this.#hidesHashes(path, current.acl) ? null : current.acl;
-    const acl = wanted === null ? null : this.#storable(wanted, known);
+    const isHidden = current.acl !== null && this.#hidesHashes(path, current.acl);
+    const known = isHidden ? maskDigests(current.acl) : current.acl;
+    const acl = wanted === null ? null : this.#storable(wanted, isHidden ? null : known);
     const isAclSame =
       acl === null ||
-      (typeof acl !== 'string' && !current.isUnfinished && known !== null && isSameAcl(acl, known));
+      (typeof acl !== 'string' &&
+        !current.isUnfinished &&
+        !isHidden &&
+        known !== null &&
+        isSameAcl(acl, known));
     const isKindSame = hasSameKind(node, current);
     this.#countIgnoredAcl(node, current.acl);
     if (isDataSame && isAclSame && isKindSame) {

@@ -1,5 +1,6 @@
 import type { JobKind, JobView } from '@vivarium/contract';
-import { commonAncestor, movedPath, topmostPaths } from '@vivarium/jute';
+import { commonAncestor, movedPath, parentOf, topmostPaths } from '@vivarium/jute';
+import { maySeeHashes, permitAclCopy } from '../../auth/access/acl-hashes.ts';
 import { requireReveal } from '../../auth/access/masks.ts';
 import { recordMaskedUse, recordUnmask } from '../../auth/access/record-reveal.ts';
 import type { Author } from '../../base/author.ts';
@@ -53,27 +54,32 @@ export function permitUnmasking(
 }
 
 export interface MaskCheck {
-  /** @throws SUBTREE_CHANGED if the plan of a restore lacks the warning about a masked value; NO_RIGHT */
+  /** @throws SUBTREE_CHANGED if the plan of a restore lacks the warning about a masked value; NO_RIGHT, HASH_HIDDEN */
   add(step: PlannedStep): void;
   /** Returns the paths at which the steps make masked values visible. @throws the errors of `permitUnmasking` */
   permit(): string[];
 }
 
-/** Returns a check of a plan's steps against the current masks; null if none of them can expose a masked value. */
+/** Returns a check of a plan's steps against the current masks; null if none of them can expose a masked value or a hash. */
 export function maskCheckOf(job: NamedJob, context: UnmaskContext, plan: StoredPlan): MaskCheck | null {
   const { kind, author } = job.spec;
   const source = context.ensembleHandles.sourceOf(job.spec);
   const sourceRules = source.rules();
   const isTraced = TRACED.includes(kind) && sourceRules.masksBelow('/');
-  if (!isTraced && !plan.counted('unmasked')) return null;
+  const { may } = context.ensembleHandles.current;
+  const hidesHashes = ![may, source.may].every((each) => maySeeHashes(each, author, '/'));
+  if (!isTraced && !hidesHashes && !plan.counted('unmasked')) return null;
   const unmasks = unmaskTestOf(job, context);
   const { isMasked } = context.ensembleHandles.current.rules();
   const mayReveal = source.may(author, 'reveal');
   const paths: string[] = [];
   return {
     add(step) {
-      if (step.op === 'create' && step.from !== undefined)
+      if (step.op === 'create' && step.inheritsAcl) permitAclCopy(may, author, parentOf(step.path), step.acl);
+      if (step.op === 'create' && step.from !== undefined) {
         requireReveal(mayReveal || !sourceRules.isMasked(step.from));
+        permitAclCopy(source.may, author, step.from, step.acl);
+      }
       const isWarned = step.warnings?.includes('unmasked') === true;
       if (!(TRACED.includes(kind) ? writesValue(step) && unmasks(step) : isWarned && !isMasked(step.path)))
         return;

@@ -1,6 +1,13 @@
 import { createHash } from 'node:crypto';
 import { ZooKeeper } from '@vivarium/client';
-import { type JobResult, type JobView, UPLOAD_TYPE, type UploadResult } from '@vivarium/contract';
+import {
+  type AuditRecord,
+  type JobResult,
+  type JobView,
+  type NodeView,
+  UPLOAD_TYPE,
+  type UploadResult,
+} from '@vivarium/contract';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { Asker } from '../../asker.ts';
 import { send } from '../../send.ts';
@@ -26,7 +33,8 @@ const aclWith = (hash: string) => [
 beforeAll(async () => {
   const lines = [
     line('editor', ['local:ed'], ['*']),
-    line('editor', ['local:mira'], ['*'], ['/elsewhere']),
+    line('editor', ['local:mira'], ['*'], ['/elsewhere', '/app/mine']),
+    line('admin', ['local:ada'], ['*'], ['/elsewhere']),
     line('viewer', ['local:vic'], ['*']),
   ];
   page = await startTeamPage(new TestSettings([declared('pay')], lines));
@@ -130,3 +138,47 @@ it.each(PEOPLE.slice(1))(
     );
   },
 );
+
+it("refuses to carry out somebody else's preview that copies a hidden hash", async () => {
+  const copy = { kind: 'copy', path: '/app', target: '/elsewhere/previewed' };
+  const { id } = await ended('ed', 'bulk/copy-plan', copy);
+  const answer = await as('mira').post(`${API}/bulk/copy`, { ...copy, plan: id });
+  expect(answer.json()).toMatchObject({ code: 'HASH_HIDDEN', about: '/app' });
+});
+
+it('lets no new znode inherit a hash that its author may not see', async () => {
+  const refusal = { code: 'HASH_HIDDEN', about: '/app' };
+  const create = { path: '/app/mine', data: '', kind: 'persistent' };
+  expect((await as('mira').post(`${API}/tree/create`, create)).json()).toMatchObject(refusal);
+  const copy = { kind: 'copy', path: '/elsewhere/wrong', target: '/app/mine/child' };
+  expect((await ended('mira', 'bulk/copy', copy)).fault).toMatchObject(refusal);
+  const own = await as('mira').post(`${API}/tree/create`, { ...create, acl: aclWith(GUESSES.wrong) });
+  expect(own.json()).toMatchObject({ path: '/app/mine' });
+});
+
+it('shows the checksum of an ACL in the audit log only to those who may see its hashes', async () => {
+  const { czxid } = (await as('ed').get(`${API}/tree/node?path=/app`)).json<NodeView>().stat;
+  await as('ed').post(`${API}/tree/acl`, { path: '/app', acl: aclWith(HASH), aversion: 0, czxid });
+  const recordFor = async (name: string) => {
+    const { records } = (await as(name).get(`${API}/audit`)).json<{ records: AuditRecord[] }>();
+    return records.find(({ op, path }) => op === 'setACL' && path === '/app');
+  };
+  expect(await recordFor('ed')).toMatchObject({ newSha256: expect.any(String) });
+  expect(await recordFor('ada')).toMatchObject({ oldSha256: null, newSha256: null });
+});
+
+it('says that it did not compare a hash, also beside another difference', async () => {
+  const { pages } = await findings('mira', 'transfer/compare', {
+    path: '/app',
+    otherPath: '/elsewhere/right',
+  });
+  expect(pages).toMatch(/"what":"uncompared"[^}]*"detail":"HASH_HIDDEN"/);
+  const other = await findings('mira', 'transfer/compare', { path: '/app', otherPath: '/app/mine' });
+  expect(other.pages).toContain('"detail":"data HASH_HIDDEN"');
+});
+
+it('does not call an ACL wider because its hash is hidden', async () => {
+  const { counts } = await ended('vic', 'bulk/acl-plan', { path: '/elsewhere/right', acl: aclWith(HASH) });
+  for (const each of [counts, (await importPreview('mira', 'right', '/app', false)).counts])
+    expect(Object.fromEntries(each)).toSatisfy(({ change, wider }) => change === 1 && !wider);
+});

@@ -364,6 +364,7 @@ export const en = {
   'why.QUOTAEXCEEDED': 'the write exceeds a hard quota',
   'why.UNIMPLEMENTED': 'the server does not support this znode type',
   'why.PROTECTED': 'the path is protected',
+  'why.HASH_HIDDEN': 'your role does not show a password hash in its ACL',
   'why.NO_RIGHT': 'your role does not allow this write',
   'why.TOO_LARGE': 'the write exceeds jute.maxbuffer',
   'why.longName': 'file names are limited to 255 bytes',

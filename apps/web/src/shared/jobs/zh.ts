@@ -331,6 +331,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'why.QUOTAEXCEEDED': '超出硬配额',
   'why.UNIMPLEMENTED': '服务器不支持这类节点',
   'why.PROTECTED': '路径受保护',
+  'why.HASH_HIDDEN': '你的角色无权查看其 ACL 中的密码哈希',
   'why.NO_RIGHT': '你的角色无权执行此写入',
   'why.TOO_LARGE': '写入的内容超过了 jute.maxbuffer',
   'why.longName': '文件名最长 255 字节',

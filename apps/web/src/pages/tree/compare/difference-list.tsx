@@ -14,7 +14,7 @@ import { RowDiff } from './line-differences.tsx';
 import { useEnsembleNames } from './use-sides.ts';
 
 const SIGNS: Readonly<Record<string, string>> = { onlyHere: '−', onlyOther: '+', differs: '≠' };
-const ASPECTS = ['data', 'null', 'acl', 'counter', 'kind', 'MASKED', 'NOAUTH'] as const;
+const ASPECTS = ['data', 'null', 'acl', 'counter', 'kind', 'MASKED', 'HASH_HIDDEN', 'NOAUTH'] as const;
 
 /** A row reads both values to show their diff, unless one is larger than this. */
 const DIFFED_BYTES_MAX = 65_536;

@@ -34,6 +34,7 @@ export const en = {
   'aspect.counter': 'counter',
   'aspect.kind': 'type',
   'aspect.MASKED': 'masked',
+  'aspect.HASH_HIDDEN': 'password hash hidden',
   'aspect.NOAUTH': 'no permission',
   detail: 'Znode',
   here: 'Here',

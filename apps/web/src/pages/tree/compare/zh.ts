@@ -33,6 +33,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'aspect.counter': '计数器',
   'aspect.kind': '类型',
   'aspect.MASKED': '已隐藏',
+  'aspect.HASH_HIDDEN': '密码哈希已隐藏',
   'aspect.NOAUTH': '无权限',
   detail: 'Znode',
   here: '本侧',
