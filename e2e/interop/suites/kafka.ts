@@ -119,7 +119,7 @@ async function samePartitions(page: Page, kafka: KafkaCluster): Promise<void> {
 async function shownPartitions(page: Page): Promise<DescribedPartition[]> {
   const rows = await page.locator('section[aria-label="Partitions"] tr[data-status]').evaluateAll((found) =>
     found.map((row) => ({
-      leader: row.querySelector('[data-state=leader]')?.textContent ?? '',
+      spans: [...row.querySelectorAll('span')].map(({ textContent }) => textContent ?? ''),
       cells: ['Partition', 'Assigned replicas', 'ISR'].map(
         (head) => row.querySelector(`[data-head="${head}"]`)?.textContent ?? '',
       ),
@@ -127,9 +127,9 @@ async function shownPartitions(page: Page): Promise<DescribedPartition[]> {
   );
   const ids = (list = ''): number[] => list.match(/\d+/g)?.map(Number) ?? [];
   return rows
-    .map(({ leader, cells: [partition, replicas, isr] }) => ({
+    .map(({ spans, cells: [partition, replicas, isr] }) => ({
       partition: Number(partition),
-      leader: Number.parseInt(leader, 10),
+      leader: Number.parseInt(spans.find((text) => /^\d+ \(leader\)$/.test(text)) ?? '', 10),
       replicas: ids(replicas),
       isr: ids(isr),
     }))
