@@ -1,9 +1,11 @@
+import { type InheritedAcl, isMaskedAcl } from '@vivarium/contract';
 import { parentOf } from '@vivarium/jute';
-import { permitAclCopy, withShownAcl } from '../../auth/access/acl-hashes.ts';
+import { withShownAcl } from '../../auth/access/acl-hashes.ts';
 import { type MaskDeps, maskPredicateFor, permitReveal } from '../../auth/access/masks.ts';
 import { withPastRules } from '../../auth/access/past-rules.ts';
 import { recordReveal } from '../../auth/access/record-reveal.ts';
 import { apiError } from '../../base/faults.ts';
+import type { Principal } from '../../base/principal.ts';
 import { readChildLists } from '../../tree/child-lists.ts';
 import type { LargestNodesList } from '../../tree/largest-nodes.ts';
 import type { NameFinder } from '../../tree/name-finder.ts';
@@ -78,8 +80,8 @@ export const treeRoutes = (deps: TreeRouteDeps): Routes =>
     'GET /api/tree/size-check': async ({ query: { op, path, bytes } }) => ({
       warnings: await deps.writer.forecastSize(op, path, Number(bytes)),
     }),
-    'GET /api/tree/inherited-acl': async ({ principal, query: { parent } }) =>
-      withShownAcl(deps.may, principal, await deps.writer.inheritedAcl(parent, deps.identity)),
+    'GET /api/tree/inherited-acl': ({ principal, query: { parent } }) =>
+      inheritedAcl(deps, principal, parent),
     'POST /api/tree/create': async (request) => {
       const { acl: own, ...body } = request.body;
       const author = authorOf(request, body.guard);
@@ -87,15 +89,12 @@ export const treeRoutes = (deps: TreeRouteDeps): Routes =>
       if (body.guard?.lockOut !== true) checkKeeperStoresAcl(own ?? [], deps.writes.keeperRelease);
       // The path of a sequential znode may end in a slash.
       const parent = parentOf(`${body.path}0`);
-      const { path: from, acl } = own
-        ? { path: null, acl: withHashes(own) }
-        : await deps.writer.inheritedAcl(parent, deps.identity);
+      const acl = own ? withHashes(own) : (await inheritedAcl(deps, author, parent)).acl;
       if (acl.length === 0) {
         // Do not ask for an ACL if the guard will reject the write anyway.
         deps.writes.permit(body.path, author);
         throw apiError('ACL_NEEDED');
       }
-      if (from !== null && deps.may(author, 'edit', body.path)) permitAclCopy(deps.may, author, from, acl);
       const { value: made, ...offer } = await deps.writer.create({ ...body, acl }, author);
       return { path: made.path, ...offer };
     },
@@ -129,3 +128,13 @@ export const treeRoutes = (deps: TreeRouteDeps): Routes =>
       return { stat: statViewOf(stat), undo: canUndo ? (undo ?? null) : null };
     },
   });
+
+/** Returns an empty ACL if the user must choose one, which includes a parent whose hashes they may not see. */
+async function inheritedAcl(
+  deps: TreeRouteDeps,
+  principal: Principal,
+  parent: string,
+): Promise<InheritedAcl> {
+  const shown = withShownAcl(deps.may, principal, await deps.writer.inheritedAcl(parent, deps.identity));
+  return isMaskedAcl(shown.acl) ? { ...shown, acl: [] } : shown;
+}

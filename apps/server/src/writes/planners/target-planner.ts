@@ -183,7 +183,9 @@ export class TargetPlanner {
     const own = (isTooOpen ? null : node.acl) ?? current?.acl ?? null;
     // Neither ACL will do if each gives everyone something that the other does not.
     const mayInherit = own === null && !(node.acl && parent.acl && isWiderForAnyone(parent.acl, node.acl));
-    const inherited = mayInherit ? (checks?.inheritable(parent.acl) ?? null) : null;
+    const revealsHashes =
+      this.#hidesHashes(parentOf(path), parent.acl ?? []) && this.#options.showsHashes?.(path);
+    const inherited = mayInherit && !revealsHashes ? (checks?.inheritable(parent.acl) ?? null) : null;
     const wanted = own ?? inherited ?? chosenAcl;
     if (wanted === undefined) {
       this.#draft.report.add('aclNeeded');
@@ -219,7 +221,9 @@ export class TargetPlanner {
       parent: parent.expects,
       from: node.from,
       ...(isMissingParent ? { isMissingParent } : {}),
-      ...(inherited === null || inherited.some(isOpenEntry) ? {} : { inheritsAcl: true }),
+      ...(inherited === null || (inherited.some(isOpenEntry) && !hasDigest(inherited))
+        ? {}
+        : { inheritsAcl: true }),
       ...warningsField(warnings),
     });
     this.#counters.see(node, current === null);

@@ -67,7 +67,8 @@ export function maskCheckOf(job: NamedJob, context: UnmaskContext, plan: StoredP
   const sourceRules = source.rules();
   const isTraced = TRACED.includes(kind) && sourceRules.masksBelow('/');
   const { may } = context.ensembleHandles.current;
-  const hidesHashes = ![may, source.may].every((each) => maySeeHashes(each, author, '/'));
+  const bringsAcls = kind === 'import' || TRACED.includes(kind);
+  const hidesHashes = bringsAcls && ![may, source.may].every((each) => maySeeHashes(each, author, '/'));
   if (!isTraced && !hidesHashes && !plan.counted('unmasked')) return null;
   const unmasks = unmaskTestOf(job, context);
   const { isMasked } = context.ensembleHandles.current.rules();

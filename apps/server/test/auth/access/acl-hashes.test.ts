@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { ZooKeeper } from '@vivarium/client';
+import { OPEN_ACL, ZooKeeper } from '@vivarium/client';
 import {
   type AuditRecord,
   type JobResult,
@@ -33,7 +33,7 @@ const aclWith = (hash: string) => [
 beforeAll(async () => {
   const lines = [
     line('editor', ['local:ed'], ['*']),
-    line('editor', ['local:mira'], ['*'], ['/elsewhere', '/app/mine']),
+    line('editor', ['local:mira'], ['*'], ['/elsewhere', '/app/mine', '/open/mine']),
     line('admin', ['local:ada'], ['*'], ['/elsewhere']),
     line('viewer', ['local:vic'], ['*']),
   ];
@@ -41,6 +41,7 @@ beforeAll(async () => {
   const zk = new ZooKeeper(page.member);
   await zk.connect();
   await zk.create('/app', 'v', { acl: aclWith(HASH) });
+  await zk.create('/open', 'v', { acl: [...aclWith(HASH), ...OPEN_ACL] });
   await zk.create('/elsewhere');
   for (const [name, hash] of Object.entries(GUESSES))
     await zk.create(`/elsewhere/${name}`, 'v', { acl: aclWith(hash) });
@@ -147,11 +148,19 @@ it("refuses to carry out somebody else's preview that copies a hidden hash", asy
 });
 
 it('lets no new znode inherit a hash that its author may not see', async () => {
-  const refusal = { code: 'HASH_HIDDEN', about: '/app' };
   const create = { path: '/app/mine', data: '', kind: 'persistent' };
-  expect((await as('mira').post(`${API}/tree/create`, create)).json()).toMatchObject(refusal);
-  const copy = { kind: 'copy', path: '/elsewhere/wrong', target: '/app/mine/child' };
-  expect((await ended('mira', 'bulk/copy', copy)).fault).toMatchObject(refusal);
+  expect((await as('mira').get(`${API}/tree/inherited-acl?parent=/app`)).json()).toMatchObject({ acl: [] });
+  expect((await as('mira').post(`${API}/tree/create`, create)).json()).toMatchObject({ code: 'ACL_NEEDED' });
+  for (const parent of ['/app', '/open']) {
+    const copy = { kind: 'copy', path: '/elsewhere/wrong', target: `${parent}/mine/child` };
+    expect(Object.fromEntries((await ended('mira', 'bulk/copy-plan', copy)).counts)).toMatchObject({
+      create: 0,
+      aclNeeded: 1,
+    });
+    const { id } = await ended('ed', 'bulk/copy-plan', copy);
+    const answer = await as('mira').post(`${API}/bulk/copy`, { ...copy, plan: id });
+    expect(answer.json()).toMatchObject({ code: 'HASH_HIDDEN', about: parent });
+  }
   const own = await as('mira').post(`${API}/tree/create`, { ...create, acl: aclWith(GUESSES.wrong) });
   expect(own.json()).toMatchObject({ path: '/app/mine' });
 });

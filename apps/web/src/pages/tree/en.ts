@@ -266,7 +266,7 @@ export const en = {
   'create.inherits': 'The znode will get its parent’s ACL.',
   'create.aclOf': ({ path }) => `ACL, from ${path}:`,
   'create.aclNeeded': ({ path }) =>
-    `Choose an ACL. Vivarium cannot read the ACL of ${path} in full, or would be locked out by it.`,
+    `Choose an ACL. The ACL of ${path} is partly hidden, or would lock Vivarium out.`,
   'create.parents': 'Missing parents will also be created.',
   'delete.all': ({ n, path }) => `Deleted ${plural(n, 'znode', 'znodes')} at and below ${path}`,
   'copy.target': 'Destination path',

@@ -220,7 +220,7 @@ export const zhFaults: Record<FaultCode, FaultText> = {
     next: '请确认每个成员都在运行且已列入连接串，或自行核实其 jute.maxbuffer。脚本随后需在 guard.uncheckedMembers 中列出这些成员。',
   },
   ACL_NEEDED: {
-    meaning: '新节点无法沿用父节点的 ACL：Vivarium 无法完整读取它，或沿用后将无法再修改该节点的 ACL。',
+    meaning: '新节点无法沿用父节点的 ACL：它有部分内容不可见，或沿用后将无法再修改该节点的 ACL。',
     next: '请为它指定 ACL，或以父节点管理员的身份认证。复制或移动时，请先创建目标的父节点。',
   },
   MASK_NEEDED: {
