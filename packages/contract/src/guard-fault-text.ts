@@ -24,7 +24,7 @@ export const GUARD_FAULT_TEXTS = {
   },
   HASH_HIDDEN: {
     meaning: 'The ACL of {about} has a password hash that only its editors may copy.',
-    next: 'Ask your Vivarium administrator for the editor role there. Otherwise, copy a subtree without it, or create the new znode with an ACL of its own.',
+    next: 'Ask your Vivarium administrator for the editor role there. Otherwise, copy a subtree without it, or apply the differences without their ACLs.',
   },
   UNMASKS: {
     meaning: 'This writes masked values back to {about}, where every viewer will see them.',

@@ -229,7 +229,7 @@ export const zhFaults: Record<FaultCode, FaultText> = {
   },
   HASH_HIDDEN: {
     meaning: '{about} 的 ACL 含有密码哈希，只有能编辑该 znode 的人才能复制。',
-    next: '请向此 Vivarium 的管理员申请该路径的 editor 角色。也可以复制不含该 znode 的子树，或在创建新 znode 时为它指定 ACL。',
+    next: '请向此 Vivarium 的管理员申请该路径的 editor 角色。也可以复制不含该 znode 的子树，或在应用差异时不复制 ACL。',
   },
   UNMASKS: {
     meaning: '此操作会把已隐藏的值写回未设置隐藏的 {about}，所有查看者都能看到。',

@@ -125,7 +125,7 @@ export function DifferenceList({
           },
           {
             head: t('column.what'),
-            width: names === null ? 110 : 170,
+            width: names === null ? 130 : 170,
             title: whatOf,
             cell: (item) => (
               <>
