@@ -80,8 +80,8 @@ function shortCounters(rows: readonly PlanRow[], checked: readonly PlanRow[]): s
   const parents = rows.flatMap((row) =>
     row.op === 'create' && !checked.includes(row) ? parentOf(row.path) : [],
   );
-  return checked.flatMap(({ op, path }) =>
-    op === 'create' && parents.includes(path) ? `counter ${path}` : [],
+  return checked.flatMap(({ op, path, isMissingParent }) =>
+    op === 'create' && !isMissingParent && parents.includes(path) ? `counter ${path}` : [],
   );
 }
 
@@ -139,7 +139,7 @@ it.each(Object.entries(KINDS))(
         expect(job).toMatchObject({ state: 'done', fault: null });
         const after = await readTree(zk, root);
         expect(writesBetween(before, after)).toEqual(named(checked));
-        const counters = ['copy', 'move', 'restore'].includes(kind) ? shortCounters(rows, checked) : [];
+        const counters = /^(copy|move|restore)/.test(kind) ? shortCounters(rows, checked) : [];
         expect(named(await asker.rows(job.id))).toEqual([...counters, ...named(checked)].sort());
         for (const { op, path, movedTo } of checked) {
           expect(isWithin(path, /^(copy|move)/.test(kind) && op === 'create' ? there : here), path).toBe(
