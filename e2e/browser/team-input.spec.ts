@@ -1,47 +1,27 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import type { Browser, BrowserContext, Locator, Page } from '@playwright/test';
 import type { ZooKeeper } from '@vivarium/client';
-import { freePort } from '../harness/free-port.ts';
-import type { Relay } from '../harness/relay.ts';
 import { expectClean, LAPTOP } from './page-checks.ts';
 import { jumpTo, pressOn } from './real-input.ts';
-import { PROXY_SECRET, proxyBefore, serve, signInAtProxy } from './team-server.ts';
+import { serveBehindProxy, signInAtProxy } from './team-server.ts';
 import { expect, keepMessages, test } from './vivarium.ts';
 
 const TABLE = '/c/pay/tree?path=/pay';
 
-let folder: string;
 let origin: string;
-let proxy: Relay;
 let stop: () => Promise<void>;
 const contexts: BrowserContext[] = [];
 
 test.beforeAll(async ({ vivarium }) => {
-  folder = mkdtempSync(join(tmpdir(), 'vivarium-team-input-'));
-  const config = join(folder, 'vivarium.yaml');
-  const port = await freePort();
-  proxy = await proxyBefore(port);
-  origin = `http://${proxy.address}`;
   const connection = `connect: '${vivarium.members.join(',')}', watch: { probe: false, tap: false, adminPort: 0 }`;
-  writeFileSync(
-    config,
-    `version: 1
-server: { listen: '127.0.0.1:${port}', publicUrl: '${origin}', trustedProxies: [127.0.0.1] }
-login: { proxy: { user: X-User, secret: { env: PROXY_SECRET } } }
-ensembles:
+  ({ origin, stop } = await serveBehindProxy(
+    `ensembles:
   - { name: pay, ${connection}, writes: { mode: review, approval: subtree } }
 access:
   - { role: editor, to: [user:ada, user:eve], on: ['*'] }
 `,
-  );
-  stop = await serve(config, { PROXY_SECRET });
+  ));
 });
-test.afterAll(async () => {
-  await Promise.all([stop(), proxy.close()]);
-  rmSync(folder, { recursive: true, force: true });
-});
+test.afterAll(() => stop());
 test.beforeEach(async ({ other }) => {
   await other.create('/pay');
   for (const name of ['a', 'b']) await other.create(`/pay/${name}`, 'old');

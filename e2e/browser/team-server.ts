@@ -1,18 +1,22 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import type { BrowserContext } from '@playwright/test';
+import { freePort } from '../harness/free-port.ts';
 import { Relay } from '../harness/relay.ts';
 
 const LAUNCHER = fileURLToPath(new URL('../../apps/cli/bin/vivarium.js', import.meta.url));
-export const PROXY_SECRET = 'a secret that only the proxy knows';
+const PROXY_SECRET = 'a secret that only the proxy knows';
 
 /**
  * Starts an authenticating proxy, which reports the user of `signInAtProxy` in `X-User`. Playwright's extra headers
  * cannot replace it: they are missing in the last requests of a page that is being left, which ends the session.
  */
-export function proxyBefore(port: number): Promise<Relay> {
+function proxyBefore(port: number): Promise<Relay> {
   return Relay.before(port, {
     passRequests: (client, server) =>
       client.setEncoding('latin1').on('data', (text: string) => {
@@ -50,6 +54,31 @@ export async function serve(
     server.kill('SIGTERM');
     await ended;
   };
+}
+
+/** Starts a team server behind an authenticating proxy. `settings` has the file's `ensembles` and `access`. */
+export async function serveBehindProxy(
+  settings: string,
+  ensembles = 1,
+): Promise<{ origin: string; stop: () => Promise<void> }> {
+  const folder = mkdtempSync(join(tmpdir(), 'vivarium-team-'));
+  const config = join(folder, 'vivarium.yaml');
+  const port = await freePort();
+  const proxy = await proxyBefore(port);
+  const origin = `http://${proxy.address}`;
+  writeFileSync(
+    config,
+    `version: 1
+server: { listen: '127.0.0.1:${port}', publicUrl: '${origin}', trustedProxies: [127.0.0.1] }
+login: { proxy: { user: X-User, secret: { env: PROXY_SECRET } } }
+${settings}`,
+  );
+  const stopServer = await serve(config, { PROXY_SECRET }, ensembles);
+  const stop = async (): Promise<void> => {
+    await Promise.all([stopServer(), proxy.close()]);
+    rmSync(folder, { recursive: true, force: true });
+  };
+  return { origin, stop };
 }
 
 /** Runs a `vivarium` command for a team server with no input, and returns what it prints. */

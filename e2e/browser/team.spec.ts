@@ -1,32 +1,16 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import type { Locator, Page } from '@playwright/test';
-import { freePort } from '../harness/free-port.ts';
-import type { Relay } from '../harness/relay.ts';
 import { chooseDelete, deleteItem } from './node-menu.ts';
 import { expectClean, PHONE, WIDE } from './page-checks.ts';
-import { PROXY_SECRET, proxyBefore, serve, signInAtProxy } from './team-server.ts';
+import { serveBehindProxy, signInAtProxy } from './team-server.ts';
 import { expect, keepMessages, row, test } from './vivarium.ts';
 
-let folder: string;
 let origin: string;
-let proxy: Relay;
 let stop: () => Promise<void>;
 
 test.beforeAll(async ({ vivarium }) => {
-  folder = mkdtempSync(join(tmpdir(), 'vivarium-team-'));
-  const config = join(folder, 'vivarium.yaml');
-  const port = await freePort();
-  proxy = await proxyBefore(port);
-  origin = `http://${proxy.address}`;
   const connection = `connect: '${vivarium.members.join(',')}', watch: { probe: false, tap: false, adminPort: 0 }`;
-  writeFileSync(
-    config,
-    `version: 1
-server: { listen: '127.0.0.1:${port}', publicUrl: '${origin}', trustedProxies: [127.0.0.1] }
-login: { proxy: { user: X-User, secret: { env: PROXY_SECRET } } }
-ensembles:
+  ({ origin, stop } = await serveBehindProxy(
+    `ensembles:
   - { name: pay, ${connection}, mask: [/pay/key], writes: { mode: review, approval: subtree } }
   - { name: prod, ${connection}, tag: PROD, mask: [/kyes] }
 access:
@@ -35,13 +19,10 @@ access:
   - { role: viewer, to: [user:vic], on: ['*'] }
   - { role: viewer, to: [user:pat], on: [pay] }
 `,
-  );
-  stop = await serve(config, { PROXY_SECRET }, 2);
+    2,
+  ));
 });
-test.afterAll(async () => {
-  await Promise.all([stop(), proxy.close()]);
-  rmSync(folder, { recursive: true, force: true });
-});
+test.afterAll(() => stop());
 test.beforeEach(async ({ other }) => {
   for (const path of ['/pay', '/pay/config', '/pay/config/a', '/pay/config/b'])
     await other.create(path, 'plain');
