@@ -1,5 +1,5 @@
 import { type Visit, type WalkOptions, walk } from '@vivarium/client';
-import { JOB_NODES_MAX } from '@vivarium/contract';
+import { hasDigest, JOB_NODES_MAX } from '@vivarium/contract';
 import { hex64, joinPath, movedPath } from '@vivarium/jute';
 import { maySeeHashes } from '../../auth/access/acl-hashes.ts';
 import { recordMaskedUse } from '../../auth/access/record-reveal.ts';
@@ -76,6 +76,7 @@ export async function compareTrees(job: Job<'compare'>, ensembleHandles: Ensembl
         else {
           const isHidden = (await isMaskedHere(path)) || (await isMaskedInOther(toOther(path)));
           const isHashHidden =
+            hasDigest(a.acl ?? []) &&
             maySeeHashes(here.may, author, path) !== maySeeHashes(other.may, author, toOther(path));
           const { what, detail } = nodeDifference(a, b, { isHidden, isHashHidden, hasSequence });
           job.add(what);

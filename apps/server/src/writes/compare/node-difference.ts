@@ -1,5 +1,5 @@
 import { lineName } from '@vivarium/base';
-import { counterBoundsOf, hasDigest, isSameAcl, maskDigests } from '@vivarium/contract';
+import { counterBoundsOf, isSameAcl, maskDigests } from '@vivarium/contract';
 import type { SubtreeNode } from '../jobs/read-subtree.ts';
 
 export interface NodeDifference {
@@ -10,7 +10,7 @@ export interface NodeDifference {
 interface Circumstances {
   /** Whether the value of either znode is masked. */
   readonly isHidden: boolean;
-  /** Whether the author may see, and so choose, the hashes in only one of the ACLs. Equality would confirm a guess. */
+  /** Whether there are hashes, and the author may see, and so choose, only those of one side. Equality would confirm a guess. */
   readonly isHashHidden: boolean;
   readonly hasSequence: boolean;
 }
@@ -32,7 +32,7 @@ export function nodeDifference(
   const aspects = { data, acl, counter: !hasSequence || isCounterSame(a, b), kind: isKindSame(a, b) };
   const differing = Object.entries(aspects).flatMap(([name, isSame]) => (isSame === false ? name : []));
   if (data === false && !a.data?.length && !b.data?.length) differing.push('null');
-  const hashFault = isHashHidden && acl === true && hasDigest(own ?? []) ? 'HASH_HIDDEN' : null;
+  const hashFault = isHashHidden && acl === true ? 'HASH_HIDDEN' : null;
   if (differing.length > 0) return { what: 'differs', detail: differing.concat(hashFault ?? []).join(' ') };
   const fault = a.fault ?? b.fault ?? (data === null ? 'MASKED' : hashFault);
   return { what: fault === null ? 'equal' : 'uncompared', detail: fault };

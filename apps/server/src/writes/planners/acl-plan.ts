@@ -1,4 +1,4 @@
-import { isMaskedAcl, isSameAcl, maskDigests } from '@vivarium/contract';
+import { hasDigest, isMaskedAcl, isSameAcl, maskDigests } from '@vivarium/contract';
 import { Perms } from '@vivarium/jute';
 import { isWider } from '../acl/acl-rules.ts';
 import { readSubtree } from '../jobs/read-subtree.ts';
@@ -19,7 +19,8 @@ export async function planAcls({ job, context, draft }: PlannerContext<'aclPlan'
       // The data may change meanwhile: otherwise a subtree in use could never be restricted as a whole.
       const expects = { czxid: stat.czxid, aversion: stat.aversion };
       // Comparing a hash that the author may not see would confirm a guessed password.
-      const known = before === null || context.showsHashes(job.author, path) ? before : maskDigests(before);
+      const isHidden = before !== null && hasDigest(before) && !context.showsHashes(job.author, path);
+      const known = isHidden ? maskDigests(before) : before;
       if (hasStat && stat.aversion !== (aversion ?? stat.aversion))
         draft.leaveOut('failed', path, 'BADVERSION');
       else if (!setsEqual && known !== null && !isMaskedAcl(known) && isSameAcl(known, after))

@@ -237,14 +237,11 @@ export class TargetPlanner {
     const wanted = (keepsAcls === true ? null : node.acl) ?? (current.isUnfinished ? current.acl : null);
     const isHidden = current.acl !== null && this.#hidesHashes(path, current.acl);
     const known = isHidden ? maskDigests(current.acl) : current.acl;
-    const acl = wanted === null ? null : this.#storable(wanted, isHidden ? null : known);
+    const comparable = isHidden ? null : current.acl;
+    const acl = wanted === null ? null : this.#storable(wanted, comparable);
     const isAclSame =
       acl === null ||
-      (typeof acl !== 'string' &&
-        !current.isUnfinished &&
-        !isHidden &&
-        known !== null &&
-        isSameAcl(acl, known));
+      (typeof acl !== 'string' && !current.isUnfinished && comparable !== null && isSameAcl(acl, comparable));
     const isKindSame = hasSameKind(node, current);
     this.#countIgnoredAcl(node, current.acl);
     if (isDataSame && isAclSame && isKindSame) {
