@@ -7,6 +7,8 @@ import { roleFor } from '../auth/access/roles.ts';
 import { matchesSchema } from '../base/matches-schema.ts';
 import type { TeamSettings } from '../base/team-settings.ts';
 
+const BACKUP_NEXT = 'Ask your Vivarium administrator for an access rule with “backups: true”.';
+
 /** Adds the required role, and the people who have that role, to an error that is about a missing right. */
 export function explainRefusal(
   { team, people }: { readonly team: TeamSettings | null; readonly people: PeopleStore | null },
@@ -18,24 +20,24 @@ export function explainRefusal(
   if (!isAboutRight || team === null || people === null || request.principal?.person === undefined)
     return fault;
   const wanted = fault.about as Right;
-  const needs = { role: roleFor(wanted), ensemble, path: pathIn(request), helpers: [] as string[] };
-  if (ensemble === null) return { ...fault, needs };
   const { person } = request.principal;
-  // Someone who has the role was refused for the path. If that is unknown, only a person without limits can surely help.
-  const hasRole = fault.code === 'NO_RIGHT' && isAllowed(team.current(), person, wanted, ensemble, undefined);
-  const isPathKnown = needs.path !== null && !isAllowed(team.current(), person, wanted, ensemble, needs.path);
-  const path = hasRole && !isPathKnown ? '/' : (needs.path ?? undefined);
-  const question = { right: wanted, ensemble, path };
+  const paths = pathsIn(request);
+  const refused = paths.find((path) => !isAllowed(team.current(), person, wanted, ensemble, path));
+  const needs = { role: roleFor(wanted), ensemble, path: refused ?? paths[0] ?? null, helpers: [] };
+  if (ensemble === null) return { ...fault, needs };
+  // If the refused path is unknown, only a person without limits can surely help.
+  const isAboutPath = wanted === 'edit' || isAllowed(team.current(), person, wanted, ensemble, undefined);
+  const question = { right: wanted, ensemble, path: refused ?? (isAboutPath ? '/' : undefined) };
   const context = { people: people.all, isHere: people.isHere.bind(people), showsSeen: false };
   const helpers = helpersFor(team.current(), { ...question, path: pathOf(question) }, context);
-  return { ...fault, needs: { ...needs, helpers: helpers.map(({ name }) => name) } };
+  const next = wanted === 'backup' ? BACKUP_NEXT : fault.next;
+  return { ...fault, next, needs: { ...needs, helpers: helpers.map(({ name }) => name) } };
 }
 
-/** Returns the path that a request is about. */
-function pathIn({ query, body }: FastifyRequest): string | null {
-  for (const source of [body, query]) {
-    const { path } = (source ?? {}) as { readonly path?: unknown };
-    if (typeof path === 'string') return path;
-  }
-  return null;
+/** Returns the paths that a request is about, beginning with the destination of a copy or a move. */
+function pathsIn({ query, body }: FastifyRequest): string[] {
+  return [body, query].flatMap((source) => {
+    const { path, target } = (source ?? {}) as { readonly path?: unknown; readonly target?: unknown };
+    return [target, path].filter((each) => typeof each === 'string');
+  });
 }

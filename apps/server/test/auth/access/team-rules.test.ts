@@ -24,6 +24,8 @@ const LINES = [
   line('admin', ['local:ada'], ['*']),
   line('operator', ['local:olga', 'local:otto'], ['*']),
   line('editor', ['local:eve'], ['*'], ['/eve']),
+  line('editor', ['local:ed'], ['hidden'], ['/ed']),
+  line('viewer', ['local:val'], ['hidden']),
 ];
 const team = new TestSettings(
   [
@@ -88,6 +90,24 @@ it('writes stay below the paths of the line', async () => {
   expect(refused.code).toBe('NO_RIGHT');
   expect(refused.needs?.helpers).toContain('ada');
   expect(refused.needs?.helpers).not.toContain('eve');
+});
+
+it('names only helpers who may write where a request writes', async () => {
+  const val = page.as(signedIn('local:val'));
+  const acl = [{ scheme: 'world', id: 'anyone', perms: 31 }];
+  const copy = { kind: 'copy', path: '/ed', target: '/elsewhere' };
+  for (const sent of [
+    await val.post('/api/c/hidden/bulk/acl', { path: '/elsewhere', acl }),
+    await val.post('/api/c/hidden/bulk/copy', copy),
+    await eve.post('/api/c/hidden/bulk/copy', copy),
+    await eve.post('/api/c/hidden/bulk/copy', { kind: 'move', path: '/elsewhere', target: '/eve/moved' }),
+  ])
+    expect(sent.json<Fault>().needs?.helpers.toSorted()).toEqual(['ada', 'olga', 'otto']);
+});
+
+it('says that a role alone does not give access to backups', async () => {
+  const { about, next } = (await olga.get('/api/c/hidden/tree/node?path=/&at=backup:x')).json<Fault>();
+  expect([about, next]).toEqual(['backup', expect.stringContaining('backups: true')]);
 });
 
 it('tells an editor of a locked ensemble who can write and which key lets editors write', async () => {

@@ -345,6 +345,8 @@ export const en = {
     `There is no ensemble named “${name}”, or you do not have access to it.`,
   'fault.next': 'What to do:',
   'fault.role': ({ role }) => `This action requires the ${role} role.`,
+  'fault.backup': ({ role }) =>
+    `This action requires an access rule with the ${role} role and “backups: true”.`,
   'fault.helpers': ({ names }) => `People with this role: ${names}.`,
   noAccess: ({ name }) => `You do not have access to ${name}`,
   'noAccess.role': ({ role }) => `Viewing it requires the ${role} role.`,

@@ -328,6 +328,7 @@ export const zh = {
   'notFound.connection': ({ name }) => `没有名为“${name}”的集群，或者你无权查看。`,
   'fault.next': '处理方法：',
   'fault.role': ({ role }) => `此操作需要“${role}”角色。`,
+  'fault.backup': ({ role }) => `此操作需要一条角色为“${role}”、并带有“backups: true”的访问规则。`,
   'fault.helpers': ({ names }) => `拥有该角色的人：${names}。`,
   noAccess: ({ name }) => `你没有 ${name} 的访问权限`,
   'noAccess.role': ({ role }) => `查看它需要“${role}”角色。`,

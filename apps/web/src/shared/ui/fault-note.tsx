@@ -49,6 +49,7 @@ export function FaultAlert({ fault, cause = null }: FaultNoteProps & { readonly 
   const text = textOf(fault);
   const below = useStream(({ guard }) => guard?.access?.below.map(escapeInvisible).join(t('between.items')));
   const isOutside = fault.code === 'NO_RIGHT' && fault.about === 'edit' && Boolean(below);
+  const isBackup = fault.about === 'backup';
   const Icon = fault.code === 'NOAUTH' ? Lock : CircleAlert;
   return (
     <div role="alert" className={css.note}>
@@ -67,13 +68,13 @@ export function FaultAlert({ fault, cause = null }: FaultNoteProps & { readonly 
             <>
               {isOutside ? t('write.below', { below: below ?? '' }) : null}
               {fault.code === 'NO_RIGHT' && !isOutside
-                ? t('fault.role', { role: t(`role.${fault.needs.role}`) })
+                ? t(isBackup ? 'fault.backup' : 'fault.role', { role: t(`role.${fault.needs.role}`) })
                 : null}
               {fault.code === 'NO_RIGHT' ? null : text.next}
               {t('between.sentences')}
               {fault.needs.helpers.length === 0
                 ? null
-                : t(fault.code === 'NO_RIGHT' && !isOutside ? 'fault.helpers' : 'fault.ask', {
+                : t(fault.code === 'NO_RIGHT' && !isOutside && !isBackup ? 'fault.helpers' : 'fault.ask', {
                     names: fault.needs.helpers.join(', '),
                   })}
               {t('between.sentences')}
