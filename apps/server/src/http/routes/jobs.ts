@@ -32,6 +32,7 @@ import { zipContainsMasked } from '../../writes/read-only/export-zip.ts';
 import type { UndoStore } from '../../writes/undo/undo-store.ts';
 import { authorOf } from './author-of.ts';
 import { implementRoutes, implementSomeRoutes, type Routes, type SomeHandlers } from './implement.ts';
+import { permitImportedHashes } from './start-job.ts';
 
 interface JobReadingDeps extends MaskDeps {
   readonly jobs: JobRunner;
@@ -139,8 +140,10 @@ export const jobRoutes = (deps: JobRouteDeps): Routes =>
     },
     'POST /api/jobs/resume': async (request) => {
       const { id, guard } = request.body;
-      const { kind, query, canResume } = managedJob(deps, request.principal, id);
+      const job = managedJob(deps, request.principal, id);
+      const { kind, query, canResume } = job;
       permitSearchOf(deps, request.principal, id);
+      await permitImportedHashes(deps, job, request.principal);
       const scope = kind === 'undo' && canResume ? undoScope(await deps.undo.read(query ?? '')) : undefined;
       return { job: await deps.jobs.resume(id, authorOf(request, guard), scope) };
     },

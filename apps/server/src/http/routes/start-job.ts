@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { JobKind, JobResult, JobView, WriteGuard } from '@vivarium/contract';
+import { hasDigest, type JobKind, type JobResult, type JobView, type WriteGuard } from '@vivarium/contract';
 import type { FastifyRequest } from 'fastify';
 import { type MaskDeps, maySeeFindings, requireReveal } from '../../auth/access/masks.ts';
 import { withPastRules } from '../../auth/access/past-rules.ts';
@@ -7,6 +7,8 @@ import { apiError } from '../../base/faults.ts';
 import type { Principal } from '../../base/principal.ts';
 import { type JobRunner, timeOfId } from '../../writes/jobs/job-runner.ts';
 import type { JobBodies, JobSpec } from '../../writes/jobs/job-spec.ts';
+import { StoredPlan } from '../../writes/plans/plan-file.ts';
+import { stepsOf } from '../../writes/plans/plan-of-job.ts';
 import { selectedRoots } from '../../writes/plans/selected-plan.ts';
 import { authorOf } from './author-of.ts';
 
@@ -55,4 +57,24 @@ export function permitPreview(
   if (preview.who === principal.who) return;
   const masks = withPastRules(deps, { sinceMs: timeOfId(preview.id) });
   requireReveal(maySeeFindings(masks, preview, preview.target ?? preview.path, principal));
+}
+
+/**
+ * Refuses to carry out or resume another user's import, or its preview, if it may set password hashes, without the right
+ * `reveal`. They can come from any znode of any ensemble, and the ACLs of the imported znodes would show them.
+ * @throws NO_RIGHT
+ */
+export async function permitImportedHashes(
+  { jobs, may }: Pick<MaskDeps, 'may'> & { readonly jobs: JobRunner },
+  { id, kind, who }: JobView,
+  principal: Principal,
+): Promise<void> {
+  if ((kind !== 'import' && kind !== 'importPlan') || who === principal.who || may(principal, 'reveal'))
+    return;
+  const [plan, spec] = [await StoredPlan.open(jobs.folder(id)), jobs.spec(id)];
+  if (plan === null || spec === null) return requireReveal(false);
+  for await (const step of stepsOf({ plan, spec, isResumed: false })) {
+    if (step.op === 'create') requireReveal(step.inheritsAcl === true || !hasDigest(step.acl));
+    if (step.op === 'change') requireReveal(!hasDigest(step.acl?.after ?? []));
+  }
 }

@@ -10,7 +10,7 @@ import { selectedView } from '../../writes/plans/selected-plan.ts';
 import { targetPath } from '../../writes/transfer/target-path.ts';
 import { authorOf } from './author-of.ts';
 import { implementRoutes, implementSomeRoutes, type Routes, type SomeHandlers } from './implement.ts';
-import { finishedPreview, permitPreview, startJob } from './start-job.ts';
+import { finishedPreview, permitImportedHashes, permitPreview, startJob } from './start-job.ts';
 
 type TransferReadingDeps = Pick<ChoiceDeps, 'jobs'>;
 
@@ -64,7 +64,9 @@ export const transferRoutes = (deps: ChoiceDeps): Routes =>
       // The plan's `path` is the root inside the file, which says nothing about the tree.
       const target = planned.target ?? planned.path;
       const verify = async (): Promise<void> => {
-        permitPreview(deps.ensembleHandles.current, planned, request.principal);
+        const { rules, may } = deps.ensembleHandles.current;
+        permitPreview({ rules, may }, planned, request.principal);
+        await permitImportedHashes({ jobs: deps.jobs, may }, planned, request.principal);
         if (countOf(planned, 'delete') <= TYPED_NAME_ABOVE) return;
         const deletes = countOf(await selectedView(deps.jobs, planned, request.body.ticks), 'delete');
         const name = nameOf(target) || '/';

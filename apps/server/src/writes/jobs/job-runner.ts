@@ -285,7 +285,9 @@ export class JobRunner {
   /** Stores the audit record before the job reads or writes anything. */
   async #record({ id, spec }: Job): Promise<number> {
     const { audit, connection } = this.#options;
-    const { kind: op, path, target, query, author, effect } = spec;
+    const { kind: op, target, query, author, effect } = spec;
+    // The `path` of an import's preview is the root inside the file.
+    const path = op === 'importPlan' ? (target ?? spec.path) : spec.path;
     const { who, from, guard = {} } = author;
     const { reason, ticket } = guard;
     const why = { ...(reason === undefined ? {} : { reason }), ...(ticket === undefined ? {} : { ticket }) };

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { OPEN_ACL, ZooKeeper } from '@vivarium/client';
 import {
   type AuditRecord,
+  type Fault,
   type JobResult,
   type JobView,
   type NodeView,
@@ -37,11 +38,13 @@ beforeAll(async () => {
     line('admin', ['local:ada'], ['*'], ['/elsewhere']),
     line('viewer', ['local:vic'], ['*']),
   ];
-  page = await startTeamPage(new TestSettings([declared('pay')], lines));
+  const writes = { mode: null, protect: [], isReasonRequired: false, approval: 'subtree' } as const;
+  page = await startTeamPage(new TestSettings([declared('pay'), declared('strict', { writes })], lines));
   const zk = new ZooKeeper(page.member);
   await zk.connect();
   await zk.create('/app', 'v', { acl: aclWith(HASH) });
   await zk.create('/open', 'v', { acl: [...aclWith(HASH), ...OPEN_ACL] });
+  await zk.create('/plain', 'v');
   await zk.create('/elsewhere');
   for (const [name, hash] of Object.entries(GUESSES))
     await zk.create(`/elsewhere/${name}`, 'v', { acl: aclWith(hash) });
@@ -49,9 +52,9 @@ beforeAll(async () => {
 });
 afterAll(() => page.close());
 
-async function ended(name: string, route: string, body: object): Promise<JobView> {
-  const { id } = (await as(name).post(`${API}/${route}`, body)).json<JobResult>().job;
-  const job = async () => (await as(name).get(`${API}/jobs/one?id=${id}`)).json<JobResult>().job;
+async function ended(name: string, route: string, body: object, api = API): Promise<JobView> {
+  const { id } = (await as(name).post(`${api}/${route}`, body)).json<JobResult>().job;
+  const job = async () => (await as(name).get(`${api}/jobs/one?id=${id}`)).json<JobResult>().job;
   await expect.poll(async () => (await job()).state).not.toBe('running');
   return job();
 }
@@ -85,17 +88,18 @@ async function findings(name: string, route: string, body: object) {
   return { counts, pages: (await Promise.all(pages)).join().replaceAll(id, '') };
 }
 
-/** Previews the import of `/elsewhere/GUESS`, which has the guessed hash in its ACL. */
-async function importPreview(name: string, guess: string, target: string, keepAcls: boolean) {
-  const { id } = await ended('ed', 'transfer/export', { path: `/elsewhere/${guess}` });
+async function uploadOf(name: string, path: string, api = API): Promise<string> {
+  const { id } = await ended('ed', 'transfer/export', { path });
   const { text: body } = await as('ed').get(`${API}/jobs/file?id=${id}`);
   const headers = { ...as(name).headers, 'content-type': UPLOAD_TYPE };
-  const sent = await send(`${page.base}${API}/transfer/upload`, { method: 'POST', headers, body });
-  return findings(name, 'transfer/import-plan', {
-    upload: sent.json<UploadResult>().upload,
-    target,
-    keepAcls,
-  });
+  const sent = await send(`${page.base}${api}/transfer/upload`, { method: 'POST', headers, body });
+  return sent.json<UploadResult>().upload;
+}
+
+/** Previews the import of `/elsewhere/GUESS`, which has the guessed hash in its ACL. */
+async function importPreview(name: string, guess: string, target: string, keepAcls: boolean) {
+  const upload = await uploadOf(name, `/elsewhere/${guess}`);
+  return findings(name, 'transfer/import-plan', { upload, target, keepAcls });
 }
 
 const WAYS_TO_GUESS = {
@@ -145,6 +149,45 @@ it("refuses to carry out somebody else's preview that copies a hidden hash", asy
   const { id } = await ended('ed', 'bulk/copy-plan', copy);
   const answer = await as('mira').post(`${API}/bulk/copy`, { ...copy, plan: id });
   expect(answer.json()).toMatchObject({ code: 'HASH_HIDDEN', about: '/app' });
+});
+
+it.each([
+  ['creates a znode with a hash', '/app', '/elsewhere/imported', false, 'NO_RIGHT'],
+  ['gives a znode a hash', '/app', '/elsewhere/wrong', false, 'NO_RIGHT'],
+  ['keeps the ACL', '/app', '/elsewhere/wrong', true, undefined],
+  ['only inherits a hash', '/plain', '/elsewhere/wrong/child', true, undefined],
+])("decides about somebody else's import preview that %s", async (_, source, target, keepAcls, code) => {
+  const upload = await uploadOf('ed', source);
+  const { id: plan } = await ended('ed', 'transfer/import-plan', { upload, target, keepAcls });
+  const codeFor = async (name: string) =>
+    (await as(name).post(`${API}/transfer/import`, { plan, overwrite: true, dryRun: true })).json<Fault>()
+      .code;
+  expect([await codeFor('mira'), await codeFor('ed'), await codeFor('ada')]).toEqual([
+    code,
+    undefined,
+    undefined,
+  ]);
+});
+
+it("refuses to resume somebody else's import of a hash that was canceled before its approval", async () => {
+  const api = '/api/c/strict';
+  const upload = await uploadOf('ed', '/app', api);
+  const body = { upload, target: '/elsewhere/resumed', keepAcls: false };
+  const { id: plan } = await ended('ed', 'transfer/import-plan', body, api);
+  const started = await as('ed').post(`${api}/transfer/import`, { plan, overwrite: true });
+  const { id } = started.json<JobResult>().job;
+  await as('mira').post(`${api}/jobs/cancel`, { id });
+  const job = async () => (await as('ed').get(`${api}/jobs/one?id=${id}`)).json<JobResult>().job;
+  await expect.poll(async () => (await job()).canResume).toBe(true);
+  expect((await as('mira').post(`${api}/jobs/resume`, { id })).json()).toMatchObject({ code: 'NO_RIGHT' });
+  expect((await as('ed').post(`${api}/jobs/resume`, { id })).json()).toMatchObject({ job: { id } });
+});
+
+it('names the target of an import preview in the audit log', async () => {
+  const upload = await uploadOf('ed', '/app');
+  const { id } = await ended('ed', 'transfer/import-plan', { upload, target: '/elsewhere/audited' });
+  const { records } = (await as('ed').get(`${API}/audit?op=importPlan`)).json<{ records: AuditRecord[] }>();
+  expect(records.find(({ job }) => job === id)?.path).toBe('/elsewhere/audited');
 });
 
 it('lets no new znode inherit a hash that its author may not see', async () => {
