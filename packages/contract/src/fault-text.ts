@@ -38,8 +38,9 @@ export const FAULT_TEXTS = {
     next: 'Create it under a persistent znode.',
   },
   INVALIDACL: {
-    meaning: 'The ACL is empty or contains a scheme or ID that the server does not accept.',
-    next: 'Use a scheme that the server supports: world, auth, digest, ip.',
+    meaning:
+      'The ACL is empty, lacks a password hash, or has a scheme or ID that the server does not accept.',
+    next: 'Use a scheme that the server supports: world, auth, digest, ip. If an export shows “user:x”, export it again as somebody who may see the hash.',
   },
   BADARGUMENTS: {
     meaning: 'The server rejected the path or another argument as invalid.',

@@ -15,7 +15,7 @@ export const GUARD_FAULT_TEXTS = {
   },
   ACL_NEEDED: {
     meaning:
-      'The new znode cannot get its parent’s ACL, because that ACL is partly hidden or would lock Vivarium out.',
+      'The new znode cannot get its parent’s ACL, because that ACL is not fully visible or would lock Vivarium out.',
     next: 'Choose an ACL for it, or authenticate as an admin of the parent. For a copy or a move, first create the destination’s parent.',
   },
   MASK_NEEDED: {

@@ -266,7 +266,7 @@ export const en = {
   'create.inherits': 'The znode will get its parent’s ACL.',
   'create.aclOf': ({ path }) => `ACL, from ${path}:`,
   'create.aclNeeded': ({ path }) =>
-    `Choose an ACL. The ACL of ${path} is partly hidden, or would lock Vivarium out.`,
+    `Choose an ACL. The ACL of ${path} is not fully visible, or would lock Vivarium out.`,
   'create.parents': 'Missing parents will also be created.',
   'delete.all': ({ n, path }) => `Deleted ${plural(n, 'znode', 'znodes')} at and below ${path}`,
   'copy.target': 'Destination path',

@@ -253,7 +253,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'create.inherits': '该节点将沿用父节点的 ACL。',
   'create.aclOf': ({ path }) => `沿用 ${path} 的 ACL：`,
   'create.aclNeeded': ({ path }) =>
-    `请指定 ACL。${path} 的 ACL 有部分内容不可见，或沿用后将无法再修改新节点的 ACL。`,
+    `请指定 ACL。${path} 的 ACL 无法完整查看，或沿用后将无法再修改新节点的 ACL。`,
   'create.parents': '缺少的父节点会一并创建。',
   'delete.all': ({ n, path }) => `已删除子树 ${path}，共 ${formatInteger(n)} 个节点`,
   'copy.target': '目标路径',

@@ -23,8 +23,8 @@ export const zhFaults: Record<FaultCode, FaultText> = {
   },
   NOCHILDRENFOREPHEMERALS: { meaning: '父节点是临时节点，不能有子节点。', next: '请在持久节点下创建。' },
   INVALIDACL: {
-    meaning: 'ACL 为空，或包含服务器不接受的 scheme 或 ID。',
-    next: '使用服务器支持的 scheme：world、auth、digest、ip。',
+    meaning: 'ACL 为空、缺少密码哈希，或包含服务器不接受的 scheme 或 ID。',
+    next: '使用服务器支持的 scheme：world、auth、digest、ip。如果导出文件中是“user:x”，请由有权查看哈希的人重新导出。',
   },
   BADARGUMENTS: {
     meaning: '服务器认为路径或其他参数无效。',
@@ -220,7 +220,7 @@ export const zhFaults: Record<FaultCode, FaultText> = {
     next: '请确认每个成员都在运行且已列入连接串，或自行核实其 jute.maxbuffer。脚本随后需在 guard.uncheckedMembers 中列出这些成员。',
   },
   ACL_NEEDED: {
-    meaning: '新节点无法沿用父节点的 ACL：它有部分内容不可见，或沿用后将无法再修改该节点的 ACL。',
+    meaning: '新节点无法沿用父节点的 ACL：它无法完整查看，或沿用后将无法再修改该节点的 ACL。',
     next: '请为它指定 ACL，或以父节点管理员的身份认证。复制或移动时，请先创建目标的父节点。',
   },
   MASK_NEEDED: {

@@ -349,8 +349,8 @@ export const en = {
   'why.NOAUTH': 'Vivarium does not have permission; use “Authenticate as…” on the ACL tab',
   'why.CHILDREN_UNREADABLE': 'its children cannot be listed, so they are excluded',
   'why.ACL_NEEDED':
-    'its parent’s ACL is unreadable or would lock Vivarium out, so it needs an ACL of its own',
-  'why.INVALIDACL': 'the server does not accept the ACL',
+    'its parent’s ACL is not fully visible or would lock Vivarium out, so it needs an ACL of its own',
+  'why.INVALIDACL': 'the ACL lacks a password hash, or the server does not accept it',
   'why.NOCHILDRENFOREPHEMERALS': 'its parent is ephemeral',
   'why.NONODE': 'the znode or its parent does not exist',
   'why.NODEEXISTS': 'the znode already exists',

@@ -5,7 +5,7 @@ import { reasonText } from '../../../src/shared/jobs/reason-text.ts';
 import { en as transfer } from '../../../src/shared/transfer/en.ts';
 
 it.each([
-  ['failed', 'INVALIDACL', 'the server does not accept the ACL (INVALIDACL)'],
+  ['failed', 'INVALIDACL', 'the ACL lacks a password hash, or the server does not accept it (INVALIDACL)'],
   ['failed', 'TOO_LARGE DATA_BYTES', 'The value exceeds jute.maxbuffer or 32 MiB'],
   ['failed', 'BAD_UPLOAD 7 PATH', 'Line 7: not a valid path'],
   ['conflict', null, 'the existing znode is ephemeral or of a different type'],

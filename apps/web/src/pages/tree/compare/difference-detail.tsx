@@ -74,6 +74,7 @@ export function DifferenceDetail({
         <dd className="mono">{b === null ? '—' : escapeInvisible(otherPath)}</dd>
       </dl>
       {detail?.includes('kind') === true ? <p>{t('kind.note')}</p> : null}
+      {detail?.includes('HASH_HIDDEN') === true ? <p>{t('hash.note')}</p> : null}
       <h3>{t('data')}</h3>
       {dataNote === null ? (
         <DataDiff before={a?.data ?? ''} after={b?.data ?? ''} {...labels} />

@@ -51,6 +51,8 @@ export const en = {
     'A counter of 0 is raised only if the tap confirms that the znode is not a container. Raising a container’s counter would cause the server to delete the znode.',
   'kind.note':
     'The znode types differ (persistent, ephemeral, container, or TTL). A write cannot change the type.',
+  'hash.note':
+    'The password hashes in the ACLs were not compared, because you may edit only one of these znodes.',
   gone: 'This znode no longer exists on either side.',
   delete: 'Delete here…',
   apply: ({ n }) => (n === 0 ? 'Apply here…' : `Apply ${formatInteger(n)} here…`),

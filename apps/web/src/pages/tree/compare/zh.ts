@@ -49,6 +49,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'counter.container':
     '计数器为 0 时，只有 tap 确认该 znode 不是容器节点才会调高，否则服务器会随即删除容器节点。',
   'kind.note': '节点类型不同（持久、临时、容器或 TTL），写操作无法改变类型。',
+  'hash.note': '你只能编辑其中一侧的 znode，因此未对比 ACL 中的密码哈希。',
   gone: '该 znode 现在两侧都不存在。',
   delete: '在本侧删除…',
   apply: ({ n }) => (n === 0 ? '应用到本侧…' : `应用 ${formatInteger(n)} 项到本侧…`),

@@ -607,7 +607,7 @@ describe('the dialog that creates a znode', () => {
     expect(button('Create').disabled).toBe(false);
     fill('Name', 'closed/b');
     await settle();
-    expect(document.body.textContent).toContain('Choose an ACL. The ACL of /closed is partly hidden');
+    expect(document.body.textContent).toContain('Choose an ACL. The ACL of /closed is not fully visible');
     expect(button('Create').disabled).toBe(true);
   });
 
