@@ -25,9 +25,10 @@ export function explainRefusal(
   const refused = paths.find((path) => !isAllowed(team.current(), person, wanted, ensemble, path));
   const needs = { role: roleFor(wanted), ensemble, path: refused ?? paths[0] ?? null, helpers: [] };
   if (ensemble === null) return { ...fault, needs };
-  // If the refused path is unknown, only a person without limits can surely help.
+  // If the refused path is unknown, or the request has a source too, only a person without limits can surely help.
   const isAboutPath = wanted === 'edit' || isAllowed(team.current(), person, wanted, ensemble, undefined);
-  const question = { right: wanted, ensemble, path: refused ?? (isAboutPath ? '/' : undefined) };
+  const only = paths.length === 1 ? refused : undefined;
+  const question = { right: wanted, ensemble, path: only ?? (isAboutPath ? '/' : undefined) };
   const context = { people: people.all, isHere: people.isHere.bind(people), showsSeen: false };
   const helpers = helpersFor(team.current(), { ...question, path: pathOf(question) }, context);
   const next = wanted === 'backup' ? BACKUP_NEXT : fault.next;

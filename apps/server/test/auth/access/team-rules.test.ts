@@ -100,6 +100,7 @@ it('names only helpers who may write where a request writes', async () => {
     await val.post('/api/c/hidden/bulk/acl', { path: '/elsewhere', acl }),
     await val.post('/api/c/hidden/bulk/copy', copy),
     await eve.post('/api/c/hidden/bulk/copy', copy),
+    await eve.post('/api/c/hidden/bulk/copy', { kind: 'move', path: '/eve/own', target: '/ed/moved' }),
     await eve.post('/api/c/hidden/bulk/copy', { kind: 'move', path: '/elsewhere', target: '/eve/moved' }),
   ])
     expect(sent.json<Fault>().needs?.helpers.toSorted()).toEqual(['ada', 'olga', 'otto']);
