@@ -74,6 +74,8 @@ export class StepRunner {
   readonly #closed = new Map<string, Obstacle>();
   /** Znodes that keep a child because its delete failed. */
   readonly #occupied = new Set<string>();
+  /** The changes of an undo that a quota has refused in this batch; null during their second attempt. */
+  #overQuota: ChangeStep[] | null = [];
   /** Znodes that the check of their subtree has read, until their deletes take them. */
   readonly checked = new Map<string, CheckedNode>();
   /** Parents of the znodes that could not be created and are still missing. */
@@ -119,9 +121,19 @@ export class StepRunner {
   /** Carries out a batch in which no path occurs twice. */
   async run(steps: readonly WriteStep[]): Promise<void> {
     await this.#write(await this.#evaluate(steps));
+    await this.#retryOverQuota();
     await this.#emptied.store();
     const again = (await this.#busy?.takeSteps()) ?? [];
     while (again.length > 0) await this.run(again.splice(0, WRITES_AT_ONCE));
+  }
+
+  /** Servers judge a write by the committed usage, so the rest of its batch may have freed its space only now. */
+  async #retryOverQuota(): Promise<void> {
+    const steps = this.#overQuota ?? [];
+    if (steps.length === 0) return;
+    this.#overQuota = null;
+    await this.#write(await this.#evaluate(steps));
+    this.#overQuota = [];
   }
 
   async #evaluate(steps: readonly WriteStep[]): Promise<StepWithNode[]> {
@@ -300,6 +312,11 @@ export class StepRunner {
 
   #obstruct(step: WriteStep, current: CurrentNodeResult, obstacle: Obstacle): void {
     if (this.#busy?.retry(step.path, obstacle)) return;
+    const isUndoOverQuota = this.#job.spec.kind === 'undo' && obstacle.code === 'QUOTAEXCEEDED';
+    if (isUndoOverQuota && step.op === 'change' && !isAtomic(step) && this.#overQuota !== null) {
+      this.#overQuota.push(step);
+      return;
+    }
     // An import that does not overwrite asks only that the znode exists.
     if (isCheck(step) && current !== null && !overwrites(this.#job.spec))
       this.#outcome.leaveOut({ op: 'none', what: 'kept', path: step.path, detail: 'change' });

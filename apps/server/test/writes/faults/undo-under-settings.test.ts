@@ -309,3 +309,23 @@ it('warns of an empty znode whose parent may exceed a byte quota when it returns
     ['undoOverQuota'],
   ]);
 });
+
+it.each([
+  ['grown', { a: 'x', b: 'y'.repeat(900) }],
+  ['created', { a: 'x', c: 'y'.repeat(900) }],
+])('brings back a large value under a byte quota once the undo has freed a %s one', async (name, wanted) => {
+  const { asker, zk } = await serverWith(10_240);
+  const target = `/swap-${name}`;
+  await zk.create(`${target}/a`, 'x'.repeat(900), { parents: true });
+  await zk.create(`${target}/b`, 'y');
+  const before = await readTree(zk, target);
+  const { upload } = (await asker.upload(JSON.stringify(wanted))).json<UploadResult>();
+  const plan = await asker.run('/api/transfer/import-plan', { upload, target });
+  const job = await asker.run('/api/transfer/import', { plan: plan.id, overwrite: true });
+  await zk.create(`/zookeeper/quota${target}/zookeeper_limits`, 'count=-1,bytes=-1=;byteHardLimit=1000', {
+    parents: true,
+  });
+  await zk.create(`/zookeeper/quota${target}/zookeeper_stats`, 'count=0,bytes=0');
+  expect((await undo(asker, job.undo?.id ?? ''))?.fault).toBeNull();
+  expect(await readTree(zk, target)).toEqual(before);
+});
