@@ -4,9 +4,28 @@ import { type AddressInfo, connect, createServer } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { Relay } from '../harness/relay.ts';
+import { tallyComplaints } from './suites/ensemble-logs.ts';
 import { LAG_MS, SLOW_LAG_MS } from './suites/failover/pace.ts';
 import { flawsOf, wrong } from './suites/failover/reading.ts';
 import type { Truth } from './suites/failover/truth.ts';
+
+it('counts a digest mismatch unless it is about a transaction that came with a snapshot', () => {
+  const syncs = 'INFO Learner - Getting a snapshot from leader 0x10';
+  const synced = 'INFO FileTxnSnapLog - Snapshotting: 0x14 to snapshot.14';
+  const first = 'WARN DataTree - Message:Digests are not matching. Value is Zxid. Value:15';
+  const until = (zxid: number) =>
+    `WARN DataTree - [5 times] Message: Digests are not matching. Value is Zxid. Last value:${zxid}`;
+  const kindsIn = (...lines: string[]): number => {
+    const found = new Map<string, number>();
+    tallyComplaints(lines.map((line) => `[peer] ${line}`).join('\n'), found);
+    return found.size;
+  };
+  expect(kindsIn(syncs, first, synced, until(20))).toBe(0);
+  expect(kindsIn(syncs, first, synced, until(21))).toBe(1);
+  expect(kindsIn(syncs, synced, first)).toBe(1);
+  expect(kindsIn(syncs, 'INFO QuorumPeer - Peer state changed: looking', first)).toBe(1);
+  expect(kindsIn(first, until(20))).toBe(2);
+});
 
 it.each([LAG_MS, SLOW_LAG_MS])(
   'a lag of %i ms excuses no reading that is a minute late or early',

@@ -1,5 +1,6 @@
 /** Matches the numbers in a log line, which differ between two identical runs. */
 const numbers = /0x[0-9a-f]+|\b\d+\b/gi;
+const digestMismatch = /digests? .*(mismatch|not match)/i;
 
 /**
  * Counts the errors ("complaints") in an Apache server's log by kind: lines of level ERROR, exceptions by class and
@@ -7,10 +8,33 @@ const numbers = /0x[0-9a-f]+|\b\d+\b/gi;
  */
 export function tallyComplaints(log: string, into: Map<string, number>): void {
   const lines = log.split('\n');
+  const isFalseAlarm = falseDigestAlarms();
   for (const [index, line] of lines.entries()) {
+    if (isFalseAlarm(line)) continue;
     const complaint = complaintIn(line, lines[index + 1] ?? '');
     if (complaint !== undefined) into.set(complaint, (into.get(complaint) ?? 0) + 1);
   }
+}
+
+/**
+ * Returns a test for the lines of one log, in order. The snapshot that an Apache leader sends is fuzzy and has no digest
+ * (`ZKDatabase.serializeSnapshot`), so its learner reports a mismatch for each replayed transaction that the snapshot
+ * already contains. A tree that really differs also mismatches after the sync.
+ */
+function falseDigestAlarms(): (line: string) => boolean {
+  let isSyncing = false;
+  let syncedZxid = -1n;
+  return (line) => {
+    const saved = /Snapshotting: (0x[0-9a-f]+)/.exec(line)?.[1];
+    if (isSyncing && saved !== undefined) syncedZxid = BigInt(saved);
+    if (saved !== undefined || /Reading configuration|Peer state changed: looking/.test(line))
+      isSyncing = false;
+    else isSyncing ||= line.includes('Getting a snapshot from leader');
+    if (!digestMismatch.test(line)) return false;
+    // The summary of repeated mismatches is logged only at the next match.
+    const last = /Last value:(\d+)/.exec(line)?.[1];
+    return isSyncing || (last !== undefined && BigInt(last) <= syncedZxid);
+  };
 }
 
 /** Exceptions that a member logs whenever a peer is killed. The code location that throws them depends on timing. */
@@ -37,7 +61,7 @@ const knownOfApache: readonly RegExp[] = [
 
 function complaintIn(line: string, next: string): string | undefined {
   const text = line.replace(/^\[.*?\] (?=(?:ERROR|WARN|INFO) )/, '').replaceAll(numbers, '#');
-  if (/digests? .*(mismatch|not match)/i.test(line)) return `digest: ${text}`;
+  if (digestMismatch.test(line)) return `digest: ${text}`;
   if (/^\[.*?\] ERROR /.test(line)) return knownOfApache.some((known) => known.test(text)) ? undefined : text;
   const exception = /^(?:Caused by: )?([\w.]+(?:Exception|Error))\b/.exec(line)?.[1];
   if (exception === undefined || ofKills.test(exception)) return undefined;
