@@ -8,7 +8,6 @@ import type { Principal } from '../../base/principal.ts';
 import { type JobRunner, timeOfId } from '../../writes/jobs/job-runner.ts';
 import type { JobBodies, JobSpec } from '../../writes/jobs/job-spec.ts';
 import { StoredPlan } from '../../writes/plans/plan-file.ts';
-import { stepsOf } from '../../writes/plans/plan-of-job.ts';
 import { selectedRoots } from '../../writes/plans/selected-plan.ts';
 import { authorOf } from './author-of.ts';
 
@@ -71,10 +70,12 @@ export async function permitImportedHashes(
 ): Promise<void> {
   if ((kind !== 'import' && kind !== 'importPlan') || who === principal.who || may(principal, 'reveal'))
     return;
-  const [plan, spec] = [await StoredPlan.open(jobs.folder(id)), jobs.spec(id)];
-  if (plan === null || spec === null) return requireReveal(false);
-  for await (const step of stepsOf({ plan, spec, isResumed: false })) {
-    if (step.op === 'create') requireReveal(step.inheritsAcl === true || !hasDigest(step.acl));
-    if (step.op === 'change') requireReveal(!hasDigest(step.acl?.after ?? []));
-  }
+  const plan = await StoredPlan.open(jobs.folder(id));
+  if (plan === null) return requireReveal(false);
+  // Changes count even if the job skips them, because new children inherit their ACLs.
+  for await (const lines of plan.lines())
+    for (const step of lines.map((line) => plan.parse(line))) {
+      if (step.op === 'create') requireReveal(step.inheritsAcl === true || !hasDigest(step.acl));
+      if (step.op === 'change') requireReveal(!hasDigest(step.acl?.after ?? []));
+    }
 }

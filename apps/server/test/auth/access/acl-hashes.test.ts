@@ -169,12 +169,15 @@ it.each([
   ]);
 });
 
-it("refuses to resume somebody else's import of a hash that was canceled before its approval", async () => {
+it.each([
+  ['/elsewhere/resumed', true],
+  ['/elsewhere/wrong', false],
+])("refuses to resume somebody else's canceled import of a hash to %s", async (target, overwrite) => {
   const api = '/api/c/strict';
   const upload = await uploadOf('ed', '/app', api);
-  const body = { upload, target: '/elsewhere/resumed', keepAcls: false };
+  const body = { upload, target, keepAcls: false };
   const { id: plan } = await ended('ed', 'transfer/import-plan', body, api);
-  const started = await as('ed').post(`${api}/transfer/import`, { plan, overwrite: true });
+  const started = await as('ed').post(`${api}/transfer/import`, { plan, overwrite });
   const { id } = started.json<JobResult>().job;
   await as('mira').post(`${api}/jobs/cancel`, { id });
   const job = async () => (await as('ed').get(`${api}/jobs/one?id=${id}`)).json<JobResult>().job;
