@@ -9,7 +9,7 @@ import { LAG_MS, SLOW_LAG_MS } from './suites/failover/pace.ts';
 import { flawsOf, wrong } from './suites/failover/reading.ts';
 import type { Truth } from './suites/failover/truth.ts';
 
-it('counts a digest mismatch unless it is about a transaction that came with a snapshot', () => {
+it('counts a digest mismatch unless it is about a transaction that came with a snapshot of Apache', () => {
   const syncs = 'INFO Learner - Getting a snapshot from leader 0x10';
   const synced = 'INFO FileTxnSnapLog - Snapshotting: 0x14 to snapshot.14';
   const first = 'WARN DataTree - Message:Digests are not matching. Value is Zxid. Value:15';
@@ -17,11 +17,13 @@ it('counts a digest mismatch unless it is about a transaction that came with a s
     `WARN DataTree - [5 times] Message: Digests are not matching. Value is Zxid. Last value:${zxid}`;
   const kindsIn = (...lines: string[]): number => {
     const found = new Map<string, number>();
-    tallyComplaints(lines.map((line) => `[peer] ${line}`).join('\n'), found);
+    const leader = '[handler] INFO LearnerHandler - Sending snapshot, send zxid of db as 0x10, 1 concurrent';
+    tallyComplaints([leader, lines.map((line) => `[peer] ${line}`).join('\n')], found);
     return found.size;
   };
   expect(kindsIn(syncs, first, synced, until(20))).toBe(0);
   expect(kindsIn(syncs, first, synced, until(21))).toBe(1);
+  expect(kindsIn(syncs.replace('0x10', '0x11'), first, synced, until(20))).toBe(2);
   expect(kindsIn(syncs, synced, first)).toBe(1);
   expect(kindsIn(syncs, 'INFO QuorumPeer - Peer state changed: looking', first)).toBe(1);
   expect(kindsIn(first, until(20))).toBe(2);

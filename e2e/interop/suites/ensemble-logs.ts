@@ -3,16 +3,18 @@ const numbers = /0x[0-9a-f]+|\b\d+\b/gi;
 const digestMismatch = /digests? .*(mismatch|not match)/i;
 
 /**
- * Counts the errors ("complaints") in an Apache server's log by kind: lines of level ERROR, exceptions by class and
+ * Counts the errors ("complaints") in the logs of an ensemble's Apache members by kind: lines of level ERROR, exceptions by class and
  * code location, and digest mismatches.
  */
-export function tallyComplaints(log: string, into: Map<string, number>): void {
-  const lines = log.split('\n');
-  const isFalseAlarm = falseDigestAlarms();
-  for (const [index, line] of lines.entries()) {
-    if (isFalseAlarm(line)) continue;
-    const complaint = complaintIn(line, lines[index + 1] ?? '');
-    if (complaint !== undefined) into.set(complaint, (into.get(complaint) ?? 0) + 1);
+export function tallyComplaints(logs: readonly string[], into: Map<string, number>): void {
+  const sent = [...logs.join('\n').matchAll(/send zxid of db as (0x[0-9a-f]+)/g)].map(([, zxid]) => zxid);
+  for (const log of logs) {
+    const lines = log.split('\n');
+    const isFalseAlarm = falseDigestAlarms(sent);
+    for (const [index, line] of lines.entries()) {
+      const complaint = isFalseAlarm(line) ? undefined : complaintIn(line, lines[index + 1] ?? '');
+      if (complaint !== undefined) into.set(complaint, (into.get(complaint) ?? 0) + 1);
+    }
   }
 }
 
@@ -20,8 +22,10 @@ export function tallyComplaints(log: string, into: Map<string, number>): void {
  * Returns a test for the lines of one log, in order. The snapshot that an Apache leader sends is fuzzy and has no digest
  * (`ZKDatabase.serializeSnapshot`), so its learner reports a mismatch for each replayed transaction that the snapshot
  * already contains. A tree that really differs also mismatches after the sync.
+ *
+ * @param sent the zxids of the snapshots that Apache leaders have sent
  */
-function falseDigestAlarms(): (line: string) => boolean {
+function falseDigestAlarms(sent: readonly (string | undefined)[]): (line: string) => boolean {
   let isSyncing = false;
   let syncedZxid = -1n;
   return (line) => {
@@ -29,7 +33,7 @@ function falseDigestAlarms(): (line: string) => boolean {
     if (isSyncing && saved !== undefined) syncedZxid = BigInt(saved);
     if (saved !== undefined || /Reading configuration|Peer state changed: looking/.test(line))
       isSyncing = false;
-    else isSyncing ||= line.includes('Getting a snapshot from leader');
+    else isSyncing ||= sent.includes(/Getting a snapshot from leader (0x[0-9a-f]+)/.exec(line)?.[1]);
     if (!digestMismatch.test(line)) return false;
     // The summary of repeated mismatches is logged only at the next match.
     const last = /Last value:(\d+)/.exec(line)?.[1];

@@ -101,9 +101,8 @@ class Mix {
       try {
         await this.#script(ensemble, client);
       } finally {
-        for (const { kind, server } of ensemble.members) {
-          if (kind === theirs) tallyComplaints(server.logs(), complaints);
-        }
+        const logs = ensemble.members.flatMap(({ kind, server }) => (kind === theirs ? server.logs() : []));
+        tallyComplaints(logs, complaints);
         await client.kill();
         await ensemble.end();
       }

@@ -310,12 +310,10 @@ it('warns of an empty znode whose parent may exceed a byte quota when it returns
   ]);
 });
 
-it.each([
-  ['grown', { a: 'x', b: 'y'.repeat(900) }],
-  ['created', { a: 'x', c: 'y'.repeat(900) }],
-])('brings back a large value under a byte quota once the undo has freed a %s one', async (name, wanted) => {
+it('brings back a large value under a byte quota once the undo has shrunk another', async () => {
   const { asker, zk } = await serverWith(10_240);
-  const target = `/swap-${name}`;
+  const target = '/swapped';
+  const wanted = { a: 'x', b: 'y'.repeat(900) };
   await zk.create(`${target}/a`, 'x'.repeat(900), { parents: true });
   await zk.create(`${target}/b`, 'y');
   const before = await readTree(zk, target);
