@@ -27,6 +27,8 @@ const CHECK_UPDATES: readonly (readonly [old: string, current: string])[] = [
     `await api('/api/past/restore-plan', { path: '/gone', below: true, at }).then(({ job }) => job ? until(async () => { const now = (await api('/api/jobs/one?id=' + job.id)).job; return now.endedAtMs && now; }, 10_000) : {});`,
   ],
   ['counted.id)?.clients, counted.clients', 'counted.id)?.highestClientTotal, counted.clients'],
+  // The checks write once they have read a value, so the last known value from before the session must not count.
+  ['text: n.data == null ?', "text: n.data == null || n.aclFault === 'CONNECTIONLOSS' ?"],
   // The last write of these checks moves masked values back to paths without a mask.
   ...['the move, by an admin', 'the move of a selection, by an admin'].map(
     (title) => [`await undo('${title}'`, `guard.unmask = true; await undo('${title}'`] as const,
