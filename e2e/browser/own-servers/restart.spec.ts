@@ -2,7 +2,7 @@ import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { freePort } from '../../harness/index.ts';
-import { openPage } from '../menu.ts';
+import { requestPage } from '../menu.ts';
 import { test } from '../reused-page.ts';
 import { editor, expect, row, treeUrl, Vivarium } from '../vivarium.ts';
 
@@ -64,7 +64,7 @@ test('a page requested while the server is down loads when it returns, and names
     await first.stop();
     const alert = page.getByRole('alert').filter({ hasText: 'Vivarium server unreachable' });
     await expect(alert).toBeVisible();
-    await openPage(page, 'Tree');
+    await requestPage(page, 'Tree');
     await expect(alert).toBeVisible();
     await expect(page.getByTestId('verdict')).toBeVisible();
 
