@@ -122,6 +122,10 @@ export const UPLOAD_TEXTS = {
     `This is a shell script that runs zkCli commands (line ${line}). Run it in a terminal, or paste only its commands, such as create /app, on the Shell page.`,
   'cause.SCRIPT': ({ line }) =>
     `This is a shell script (line ${line}). To import its variables, keep only the name=value lines.`,
+  'cause.STATEMENTS': ({ line }) =>
+    `Line ${line} is shell code that does more than set one variable. Write one name=value on each line, without a semicolon after it.`,
+  'cause.OPEN_QUOTE': ({ line }) =>
+    `The quoted value in line ${line} continues on the next line. Write it on one line, with \\n for each line break, or convert the file to YAML.`,
   'cause.TEMPLATE': ({ line }) =>
     `This is an unfilled template (line ${line}). Import the file that your deployment tool generates from it.`,
   'cause.BARE_PLACEHOLDER': ({ line }) =>

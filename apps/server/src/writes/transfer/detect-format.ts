@@ -4,6 +4,7 @@ import { jsonTrees } from './json-trees.ts';
 import type { Findings, FormatReader, UploadChoice } from './parsed-node.ts';
 import { pathLines } from './path-lines.ts';
 import { propertiesFile } from './properties-file.ts';
+import { PROPERTIES_NAME, refuseOpenQuote, refuseStatements, withoutBareExports } from './shell-variables.ts';
 import { FENCE, syntaxFault } from './syntax-fault.ts';
 import { isPastedTable, tableFile, twoColumnsOf } from './table-file.ts';
 import { isComment, isVivariumLine, vivariumLines } from './vivarium-lines.ts';
@@ -115,13 +116,13 @@ function syntaxOfTable(text: string, name: string): DetectedFormat['format'] | n
 }
 
 function detectSyntax(start: string, name: string): DetectedFormat {
-  const all = start.split('\n');
+  const all = withoutBareExports(start.split('\n'), name);
   const lines = all.filter((line) => line.trim() !== '');
   const entries = lines.filter((line) => !line.trimStart().startsWith('#'));
   const [first = ''] = entries;
   if (isVivariumLine(lines.slice(0, COMMENTS_MAX).find((line) => !isComment(line)) ?? ''))
     return { format: 'vivarium' };
-  const isNamed = /\.properties(?:\.gz)?$/i.test(name);
+  const isNamed = PROPERTIES_NAME.test(name);
   refuseTemplate(all);
   if (isIndentedExport(start)) throw syntaxFault(all.indexOf(first) + 1, 'INDENTED_EXPORT');
   const [section = '', next] = entries.filter((line) => !line.trimStart().startsWith(';'));
@@ -142,7 +143,9 @@ function detectSyntax(start: string, name: string): DetectedFormat {
   if (isZkuiProperty(first)) return { format: 'zkui', otherFormat: ofPaths };
   if (isNamed) return { format: 'properties' };
   if (/\.ya?ml(?:\.gz)?$/i.test(name)) return { format: 'yaml' };
+  refuseOpenQuote(all, name);
   refuseScript(all, name);
+  refuseStatements(all);
   refuseLayout(all);
   const isCsv = /\.csv(?:\.gz)?$/i.test(name) || entries.some((line) => !/^[^\s:?]+\s*=/.test(line));
   if (isCsv && areCsvRows(entries) && !/^\s*[{-]/.test(first) && !isYamlMap(start))

@@ -57,11 +57,15 @@ export function areCsvRows(entries: readonly string[]): boolean {
   return entries.length > 0 && entries.every((line) => CSV_ROW.test(line) && !FENCE.test(line));
 }
 
-function findStatement(all: readonly string[], test: (line: string) => boolean): number {
+/** Returns the index of the first line that passes `test`, among those that cannot be part of a value; else -1. */
+export function findStatement(
+  all: readonly string[],
+  test: (line: string, index: number) => boolean,
+): number {
   const isEntry = (line: string): boolean => /^\s*[^\s#]/.test(line);
   const indent = all.find(isEntry)?.search(/\S/) ?? 0;
   return all.findIndex(
     (line, index) =>
-      isEntry(line) && line.search(/\S/) <= indent && !all[index - 1]?.endsWith('\\') && test(line),
+      isEntry(line) && line.search(/\S/) <= indent && !all[index - 1]?.endsWith('\\') && test(line, index),
   );
 }

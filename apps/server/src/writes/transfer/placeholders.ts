@@ -1,6 +1,7 @@
 import { Lexer } from 'yaml';
 import { apiError } from '../../base/faults.ts';
 import type { Findings, UploadChoice } from './parsed-node.ts';
+import { SHELL_NAME } from './shell-variables.ts';
 import { syntaxFault, TEMPLATE_STATEMENT } from './syntax-fault.ts';
 
 /** An expression of Jinja, Go's templates, Mustache or ERB. */
@@ -9,7 +10,6 @@ const PLACEHOLDER = /\{\{-?\s*[$.\p{L}_][^{}]*\}\}|<%=[^%]{1,200}%>/u;
 const IN_SENTENCE =
   /(?:\p{L}[,.!]? |\p{Script=Han}，?)\{\{[^{}]*\}\}|\{\{[^{}]*\}\}(?:[,.!]? \p{L}|，?\p{Script=Han})/u;
 const TEMPLATE_NAME = /\.(?:j2|jinja2?|erb|tpl|tmpl|gotmpl|ctmpl|template|mustache|hbs)(?:\.gz)?$/i;
-const SHELL_NAME = /\.(?:sh|bash|zsh|env)(?:\.gz)?$/i;
 /** Formats that people write, and the choice that reads each as written. An export holds real values. */
 const WRITTEN_FORMATS: Readonly<Record<string, UploadChoice['format']>> = {
   properties: 'properties',

@@ -3,34 +3,32 @@ import { effectiveSettings, type Setting } from './documents.ts';
 import { isPath } from './import-sink.ts';
 import type { Findings, FormatReader, UploadChoice } from './parsed-node.ts';
 import { addValueTree, childPath } from './plain-tree.ts';
+import { withoutBareExports } from './shell-variables.ts';
 import { FENCE, SPECIAL_SPACE_AT_EDGE, syntaxFault } from './syntax-fault.ts';
 
 type Property = ReturnType<typeof parseProperties>[number];
 
 /** A variable in a `.env` file, whose key Java would read as `export`. */
 const EXPORTED = /^[ \t]*export[ \t]+([\p{L}\p{N}_./[\]-]+)=/u;
-/** A line that exports variables without assigning them. */
-const ONLY_EXPORTED = /^[ \t]*export((?:[ \t]+[A-Za-z_]\w*)+)(?:\s*|\s+#.*)$/s;
 const BEFORE_COMMENT = /^("[^"]*"|'[^']*'|[^\s"']*)[ \t]+#.*/;
 const BLANK_IN_KEY = /^\s*[^\s=:\\]+[ \t]+[^\s=:][^=:]*=/;
 /** A backslash that Java drops, or an escape that looks like a folder of Windows, as in `C:\new` or `.\temp`. */
 const UNMEANT_ESCAPE = /\\[^\s:=#!tnrfu]|\b[A-Za-z]\\?:\\[tnrf]|[\w.}]\\[trf][a-z]{2}/;
 
 /** Reads a file by the rules of java.util.Properties. Each key is the name of a znode, or a path if it has slashes. */
-export function propertiesFile(into: Findings, { profile }: UploadChoice): FormatReader {
+export function propertiesFile(into: Findings, { profile, name }: UploadChoice): FormatReader {
   let text = '';
   return {
     write(piece) {
       text += piece.toString('utf8');
     },
-    end: () => readProperties(text, into, profile),
+    end: () => readProperties(withoutBareExports(text.split('\n'), name), into, profile),
   };
 }
 
-function readProperties(text: string, into: Findings, profile: string | undefined): void {
-  const lines = text.split('\n');
-  const all = parsed(text).flatMap((property) => settingOf(property, lines[property.line - 1] ?? ''));
-  const settings = withoutBareExports(all, lines);
+function readProperties(lines: readonly string[], into: Findings, profile: string | undefined): void {
+  const text = lines.join('\n');
+  const settings = parsed(text).flatMap((property) => settingOf(property, lines[property.line - 1] ?? ''));
   const documents = effectiveSettings(documentsOfProperties(text, settings), profile, into);
   const byKey = new Map<string, Setting>();
   for (const setting of documents.flatMap((each) => each ?? [])) {
@@ -62,17 +60,6 @@ function settingOf(property: Property, written: string): Setting[] {
   // Java does not count a no-break space as a blank, so a line that looks empty has a key.
   if (written.trim() === '' && value.trim() === '') return [];
   return [{ key, path: childPath('/', key), value, line }];
-}
-
-/** Java reads `export HOST` as a property, so such a line is dropped only if the file shows that it is meant for a shell. */
-function withoutBareExports(settings: Setting[], lines: readonly string[]): Setting[] {
-  if (!settings.some(({ key }) => key === 'export')) return settings;
-  const keys = new Set(settings.map(({ key }) => key));
-  const isForShell = settings.some(({ line }) => EXPORTED.test(lines[line - 1] ?? ''));
-  return settings.filter(({ line }) => {
-    const names = ONLY_EXPORTED.exec(lines[line - 1] ?? '')?.[1]?.match(/\w+/g) ?? [];
-    return !names.some((name) => isForShell || keys.has(name));
-  });
 }
 
 /** Looks at a line, and at those that continue it. */

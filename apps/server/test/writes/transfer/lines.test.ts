@@ -97,28 +97,6 @@ app/db/host=db1 # no comment`;
     });
   });
 
-  it.each([
-    'HOST=db1\nPORT=5432\nexport HOST PORT\n',
-    'HOST=db1\nexport HOST\nPORT=5432\nexport PORT\n',
-    'export PORT\r\nHOST=db1\r\n\texport  HOST # ours\r\nPORT=5432\r\n',
-    'HOST=db1\nPORT=5432\nexport PATH HOST\n',
-    'export HOST=db1\nexport PATH\nexport PORT=5432\n',
-  ])('makes no znode of a line that exports variables without assigning them: %j', async (content) => {
-    for (const choice of [{}, { name: 'app.env' }])
-      expect(await read(content, choice)).toMatchObject({
-        lines: ['/HOST = db1', '/PORT = 5432'],
-        notes: [],
-      });
-  });
-
-  it.each([
-    ['export true', 'true'],
-    ['export = HOST', 'HOST'],
-    ['export HOST and more!', 'HOST and more!'],
-  ])('keeps a property that is called export: %s', async (line, value) => {
-    expect((await read(`HOST=db1\n${line}\n`, NAMED)).lines).toEqual(['/HOST = db1', `/export = ${value}`]);
-  });
-
   it('lists the keys that cannot be names, and never writes to the target itself', async () => {
     const { lines, failures } = await read('ok=1\n=2\n..=3\na//b=4\nx\\ty=5\n/=6\nc\u00a0=\u00a07\n');
     expect(lines).toEqual(['/ok = 1']);
