@@ -123,9 +123,11 @@ export const UPLOAD_TEXTS = {
   'cause.SCRIPT': ({ line }) =>
     `This is a shell script (line ${line}). To import its variables, keep only the name=value lines.`,
   'cause.STATEMENTS': ({ line }) =>
-    `Line ${line} is shell code that does more than set one variable. Write one name=value on each line, without a semicolon after it.`,
+    `Line ${line} is shell code that does more than set one variable. Write one name=value on each line, without “export” or a final semicolon.`,
   'cause.OPEN_QUOTE': ({ line }) =>
     `The quoted value in line ${line} continues on the next line. Write it on one line, with \\n for each line break, or convert the file to YAML.`,
+  'cause.BACKSLASH': ({ line }) =>
+    `Line ${line} has a backslash that would be read as an escape. Double each backslash that belongs to a value.`,
   'cause.TEMPLATE': ({ line }) =>
     `This is an unfilled template (line ${line}). Import the file that your deployment tool generates from it.`,
   'cause.BARE_PLACEHOLDER': ({ line }) =>

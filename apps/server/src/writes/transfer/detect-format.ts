@@ -4,7 +4,13 @@ import { jsonTrees } from './json-trees.ts';
 import type { Findings, FormatReader, UploadChoice } from './parsed-node.ts';
 import { pathLines } from './path-lines.ts';
 import { propertiesFile } from './properties-file.ts';
-import { PROPERTIES_NAME, refuseOpenQuote, refuseStatements, withoutBareExports } from './shell-variables.ts';
+import {
+  PROPERTIES_NAME,
+  refuseBackslashes,
+  refuseOpenQuote,
+  refuseStatements,
+  withoutBareExports,
+} from './shell-variables.ts';
 import { FENCE, syntaxFault } from './syntax-fault.ts';
 import { isPastedTable, tableFile, twoColumnsOf } from './table-file.ts';
 import { isComment, isVivariumLine, vivariumLines } from './vivarium-lines.ts';
@@ -146,6 +152,7 @@ function detectSyntax(start: string, name: string): DetectedFormat {
   refuseOpenQuote(all, name);
   refuseScript(all, name);
   refuseStatements(all);
+  refuseBackslashes(all, name);
   refuseLayout(all);
   const isCsv = /\.csv(?:\.gz)?$/i.test(name) || entries.some((line) => !/^[^\s:?]+\s*=/.test(line));
   if (isCsv && areCsvRows(entries) && !/^\s*[{-]/.test(first) && !isYamlMap(start))

@@ -10,7 +10,7 @@ const CALL = new RegExp(
   'i',
 );
 const SHELL_STATEMENT =
-  /^\s*(?:(?:fi|done|esac)\s*$|(?:if|while)\s+\[|for \w+ in |set -[eux]|@?echo\s+["$o])/;
+  /^\s*(?:(?:fi|done|esac)\s*$|(?:if|while)\s+\[|for \w+ in |set -[eux]|@?echo\s+["$o]|(?:declare|readonly)\s+(?:-\w+\s+)?\w+=|(?:export\s+)?[A-Z_][A-Z\d_]+\+=)/;
 /** A common command with arguments, unless the line is an entry whose key has a space in it. */
 const SHELL_COMMAND =
   /^\s*(?:echo|cd|exec|source|\.|nohup|sudo|java|mkdir|rm|cp|mv|chmod|chown|curl|sleep|ulimit|docker|kubectl|bash|sh|\.\/[\w./-]+) +(?![\w ]*[=:\t])\S/;

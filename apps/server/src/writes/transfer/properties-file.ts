@@ -4,16 +4,14 @@ import { isPath } from './import-sink.ts';
 import type { Findings, FormatReader, UploadChoice } from './parsed-node.ts';
 import { addValueTree, childPath } from './plain-tree.ts';
 import { withoutBareExports } from './shell-variables.ts';
-import { FENCE, SPECIAL_SPACE_AT_EDGE, syntaxFault } from './syntax-fault.ts';
+import { FENCE, SPECIAL_SPACE_AT_EDGE, syntaxFault, UNMEANT_ESCAPE } from './syntax-fault.ts';
 
 type Property = ReturnType<typeof parseProperties>[number];
 
 /** A variable in a `.env` file, whose key Java would read as `export`. */
 const EXPORTED = /^[ \t]*export[ \t]+([\p{L}\p{N}_./[\]-]+)=/u;
-const BEFORE_COMMENT = /^("[^"]*"|'[^']*'|[^\s"']*)[ \t]+#.*/;
+const BEFORE_COMMENT = /^(".*?"|'[^']*'|[^\s"']*)[ \t]+#.*/;
 const BLANK_IN_KEY = /^\s*[^\s=:\\]+[ \t]+[^\s=:][^=:]*=/;
-/** A backslash that Java drops, or an escape that looks like a folder of Windows, as in `C:\new` or `.\temp`. */
-const UNMEANT_ESCAPE = /\\[^\s:=#!tnrfu]|\b[A-Za-z]\\?:\\[tnrf]|[\w.}]\\[trf][a-z]{2}/;
 
 /** Reads a file by the rules of java.util.Properties. Each key is the name of a znode, or a path if it has slashes. */
 export function propertiesFile(into: Findings, { profile, name }: UploadChoice): FormatReader {
@@ -73,7 +71,7 @@ function hasUnmeantEscape(lines: readonly string[], line: number): boolean {
 
 /** Adds the value after a `=`. Points out quotes, blanks and remarks that may not be meant as a part of it. */
 export function addValue(path: string, text: string, line: number, into: Findings): void {
-  if (/^(["']).*\1$|[ \t\u00a0]$/.test(text)) into.found('AS_WRITTEN', line, path);
+  if (/^(["']).*\1$|[ \t\u00a0]$/s.test(text)) into.found('AS_WRITTEN', line, path);
   if (/[^\S\n]#|#\s|#\p{Script=Han}/u.test(text) && !text.includes('\n')) into.found('REMARK', line, path);
   addValueTree(path, { kind: 'text', text, line }, into);
 }

@@ -1,32 +1,37 @@
 import { findStatement } from './foreign-text.ts';
-import { syntaxFault } from './syntax-fault.ts';
+import { syntaxFault, UNMEANT_ESCAPE } from './syntax-fault.ts';
 
 export const PROPERTIES_NAME = /\.properties(?:\.gz)?$/i;
-export const SHELL_NAME = /\.(?:sh|bash|zsh|env)(?:\.gz)?$|(?:^|[/\\])\.env[\w.-]*$/i;
+export const SHELL_NAME =
+  /\.(?:sh|bash|zsh|env|envrc)(?:\.gz)?$|(?:^|[/\\])\.env\.(?!ya?ml|json|properties)[\w.-]+$/i;
 const ASSIGNED = /^[ \t]*(export[ \t]+)?(\w+)=/;
 const BARE_EXPORT = /^[ \t]*export[ \t]+([A-Za-z_][\w \t]*)(?:;[ \t]*)?(?:#.*)?$/;
-const QUOTED_OR_COMMENT = /\\.|'[^']*'|"(?:\\.|[^"\\])*"|\s#.*/g;
-/** Each of these matches a line that does more than set one variable, once its quotes and comment are removed. */
+/** An escape, a comment, or text that a shell keeps together. */
+const NOT_CODE = /\\.|'[^']*'|"(?:\\.|[^"\\])*"|`[^`]*`|\$\([^()]*\)|\$\{[^{}]*\}|\s#.*/g;
+/** Each of these matches code that does more than set one variable. */
 const STATEMENTS = [
-  /^\s*(?:export\s+)?\w+=.*(?:;|&&)\s*export\s/,
-  /^\s*export\s+\w.*\s[A-Za-z_]\w*=/,
+  /^\s*(?:export\s+)?\w+=[^\s;&]*\s*(?:;|&&)\s*export\s/,
+  /^\s*export\s+\w+=.*\s[A-Za-z_]\w*=/,
+  /^\s*export\s+\w+\s[\w\s]*\w=/,
   /^\s*export\s+\w+=[^=;]*;\s*$/,
-  /^\s*export\s+\w[\w\s]*\\$/,
 ];
-const QUOTED_VALUE = /^\s*(?:export\s+)?[\w.-]+=(["'])/;
+const QUOTED_VALUE = /^\s*(?:export\s+)?[\w.-]+\s*=\s*(["'])/;
+/** A line that Java reads as its author means it. */
+const PLAIN_LINE = /^\s*(?:[#!]|$|[^\s=]+\s*=)/;
 
 /**
  * Blanks the lines that export variables without assigning them. Java reads `export HOST` as a property, so they stay
- * in a properties file, and in any text that does not export a variable of its own.
+ * in a properties file, and in any text of another name that exports no variable of its own.
  */
 export function withoutBareExports(lines: readonly string[], name = ''): readonly string[] {
   if (PROPERTIES_NAME.test(name) || !lines.some((line) => BARE_EXPORT.test(line))) return lines;
   const assignments = lines.map((line) => ASSIGNED.exec(line));
   const assigned = new Set(assignments.map((match) => match?.[2]));
   const exported = lines.map((line, at) =>
-    /^[^#]*\\$/.test(lines[at - 1] ?? '') ? undefined : BARE_EXPORT.exec(line)?.[1],
+    isContinued(lines[at - 1]) ? undefined : BARE_EXPORT.exec(line)?.[1],
   );
   const isForShell =
+    SHELL_NAME.test(name) ||
     assignments.some((match) => match?.[1] !== undefined) ||
     exported.some((names) => names?.match(/\w+/g)?.some((each) => assigned.has(each)));
   return isForShell ? lines.map((line, at) => (exported[at] === undefined ? line : '')) : lines;
@@ -38,19 +43,36 @@ export function withoutBareExports(lines: readonly string[], name = ''): readonl
  * @throws BAD_UPLOAD
  */
 export function refuseOpenQuote(all: readonly string[], name: string): void {
-  const isPartOfValue = (line: string): boolean => SHELL_NAME.test(name) || !/^\s*[^\s=]+\s*=/.test(line);
+  const isPartOfValue = (line: string): boolean => SHELL_NAME.test(name) || !PLAIN_LINE.test(line);
   const open = findStatement(all, (_, at) => linesOfOpenQuote(all, at).some(isPartOfValue));
   if (open >= 0) throw syntaxFault(open + 1, 'OPEN_QUOTE');
 }
 
 /** Refuses shell code that Java would read as a part of a value. @throws BAD_UPLOAD */
 export function refuseStatements(all: readonly string[]): void {
-  const several = findStatement(all, (line, at) => {
-    const joined = line.endsWith('\\') ? line.slice(0, -1) + (all[at + 1] ?? '') : line;
-    const codes = [line, joined].map((text) => text.replace(QUOTED_OR_COMMENT, ''));
-    return STATEMENTS.some((pattern) => codes.some((code) => pattern.test(code)));
+  const several = findStatement(all, (_, at) => {
+    let last = at;
+    while (isContinued(all[last])) last += 1;
+    const code = all
+      .slice(at, last + 1)
+      .join('\n')
+      .replaceAll('\\\n', '')
+      .replace(NOT_CODE, '');
+    return STATEMENTS.some((pattern) => pattern.test(code)) || (last > at && BARE_EXPORT.test(code));
   });
   if (several >= 0) throw syntaxFault(several + 1, 'STATEMENTS');
+}
+
+/** Refuses a backslash in a `.env` or shell file that Java would drop or turn into another character. @throws BAD_UPLOAD */
+export function refuseBackslashes(all: readonly string[], name: string): void {
+  if (!SHELL_NAME.test(name)) return;
+  // A shell reads these escapes as Java does.
+  const at = findStatement(all, (line) => UNMEANT_ESCAPE.test(line.replace(/\\[\\"'`$]|\s#.*/g, '/')));
+  if (at >= 0) throw syntaxFault(at + 1, 'BACKSLASH');
+}
+
+function isContinued(line = ''): boolean {
+  return line.endsWith('\\') && !/^\s*#/.test(line) && !BARE_EXPORT.test(line);
 }
 
 /** Returns the lines of a quoted value that begins at a line and ends on a later one, without a backslash to join them. */
@@ -63,7 +85,9 @@ function linesOfOpenQuote(all: readonly string[], at: number): readonly string[]
   for (let next = at + 1; next < all.length; next += 1) {
     const [, after] = split(all[next]);
     if (after === undefined) continue;
-    const isEnd = /^\s*(?:[#;]|$)/.test(after) && !QUOTED_VALUE.test(all[next] ?? '');
+    // Two values that are only a quote, as in the options of a CSV reader.
+    const areBothBare = line.endsWith(quote) && QUOTED_VALUE.test(all[next] ?? '');
+    const isEnd = /^\s*(?:[#;]|$)/.test(after) && !areBothBare;
     return isEnd ? all.slice(at, next + 1) : [];
   }
   return [];

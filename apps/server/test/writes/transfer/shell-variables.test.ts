@@ -55,6 +55,8 @@ it.each([
   "export KEY='one\nb=two' # ours",
   'KEY="{\n  \\"a\\": 1\n}"',
   'KEY="\none\n"',
+  'export KEY="MIIBabc\nZGVmZ2g="',
+  'KEY = "one\ntwo"',
 ])('refuses the value in %j instead of making names of its lines', async (lines) => {
   for (const choice of CHOICES)
     expect(await refusal(`A=1\n${lines}\nB=2\nC=3\n`, choice)).toMatchObject({
@@ -76,8 +78,55 @@ it.each([
   ['export A=-Xmx1g -Dmode=live', '-Xmx1g -Dmode=live'],
   ['export A=Server=db1;User=sa;', 'Server=db1;User=sa;'],
   ['A=Server=db1; User=sa', 'Server=db1; User=sa'],
+  [
+    "export A=\"Login required \\\n  user='app' \\\n  password='x';\"",
+    `"Login required user='app' password='x';"`,
+  ],
+  ['export A=$(kubectl get pod -l app=web)', '$(kubectl get pod -l app=web)'],
+  ['export A=`env x=1 y=2`', '`env x=1 y=2`'],
+  ['A=cd /app; export X=1; ./run.sh', 'cd /app; export X=1; ./run.sh'],
+  ['A=http://x/#/a \\\n  export A', 'http://x/#/a export A'],
+  ['A=1\nexport PATH\nexport HOME', '1'],
   ['A="\nB="\nC="x"', '"'],
   ['A="one \\\n  two"', '"one two"'],
 ])('reads one value in %j', async (lines, value) => {
   expect((await read(`${lines}\n`, { name: 'app.env' })).lines[0]).toBe(`/A = ${value}`);
+});
+
+it.each([
+  ['csv.quote="\n\ncsv.escape = "\n', '/csv.quote = "'],
+  ['csv.quote="\n# For example ";"\ncsv.sep=,\n', '/csv.quote = "'],
+  ['export command: java mode=full\nb: 1\n', '/export command = java mode=full'],
+])('does not take %j for shell code', async (content, line) => {
+  expect((await read(content)).lines[0]).toBe(line);
+});
+
+it.each(['DIR=C:\\Users\\tom\\new', "PATTERN='^\\d+$'", 'OUT=D:\\out\\', 'export WIN="C:\\new\\temp"'])(
+  'refuses a .env file in which %j would lose its backslashes, and reads them doubled',
+  async (line) => {
+    const name = '.env';
+    expect(await refusal(`A=1\n${line}\nB=2\n`, { name })).toMatchObject({
+      about: 'SYNTAX 2 BACKSLASH',
+      meaning: expect.stringContaining('Double'),
+    });
+    const { lines } = await read(`A=1\n${line.replaceAll('\\', '\\\\')}\nB=2\n`, { name });
+    expect(lines).toEqual(['/A = 1', `/${line.replace('export ', '').replace('=', ' = ')}`, '/B = 2']);
+  },
+);
+
+it.each(['export OPTS+=" -Db=2"', 'SOLR_OPTS+=" -Dc=3"', 'declare -x FOO="bar"', 'readonly BAR=1'])(
+  'refuses %j as a script',
+  async (line) => {
+    for (const choice of CHOICES)
+      expect(await refusal(`A=1\n${line}\n`, choice)).toMatchObject({ about: 'SYNTAX 2 SCRIPT' });
+  },
+);
+
+it.each([
+  ['KEY="one\\ntwo"', '/KEY = "one\ntwo"'],
+  ['export TITLE="say \\"hi\\"" # ours', '/TITLE = "say "hi""'],
+])('points out the quotes that stay around the value of %j', async (line, stored) => {
+  const { lines, notes } = await read(`${line}\n`, { name: '.env' });
+  expect(lines).toEqual([stored]);
+  expect(notes.map(({ code }) => code)).toContain('AS_WRITTEN');
 });

@@ -157,9 +157,10 @@ export const zh: Record<keyof typeof en, Message> = {
   'cause.SCRIPT': ({ line }) =>
     `这是 shell 脚本（第 ${line} 行）。要导入其中的变量，请只保留“名称=值”形式的行。`,
   'cause.STATEMENTS': ({ line }) =>
-    `第 ${line} 行是 shell 代码，不只设置了一个变量。请每行只写一个“名称=值”，末尾不要加分号。`,
+    `第 ${line} 行是 shell 代码，不只设置了一个变量。请每行只写一个“名称=值”，并去掉 export 和末尾的分号。`,
   'cause.OPEN_QUOTE': ({ line }) =>
     `第 ${line} 行带引号的值延续到了下一行。请把它写在一行内并用 \\n 表示换行，或把文件转换为 YAML。`,
+  'cause.BACKSLASH': ({ line }) => `第 ${line} 行的反斜杠会被当作转义符。请把属于值的每个反斜杠写成两个。`,
   'cause.TEMPLATE': ({ line }) => `这是尚未渲染的模板（第 ${line} 行）。请导入部署工具根据它生成的文件。`,
   'cause.BARE_PLACEHOLDER': ({ line }) =>
     `这是尚未渲染的模板（第 ${line} 行）。请导入部署工具根据它生成的文件；如需原样保存，请给该值加上引号。`,

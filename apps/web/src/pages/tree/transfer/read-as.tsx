@@ -13,7 +13,7 @@ type Encoding = keyof typeof ENCODING_NAMES;
 const FORMATS: readonly Format[] = ['properties', 'paths', 'zkui', 'yaml', 'tsv', 'tsv-literal'];
 /** Refusals that a wrongly recognised format can explain. */
 const MAYBE_OTHER_FORMAT =
-  /^(?:QUOTES \d+|UNFILLED .*|SYNTAX \d+(?: NO_KEY| COLON| NESTED| INI| CSV| BLOCKS| SCRIPT| STATEMENTS| OPEN_QUOTE| TEMPLATE)?)$/;
+  /^(?:QUOTES \d+|UNFILLED .*|SYNTAX \d+(?: NO_KEY| COLON| NESTED| INI| CSV| BLOCKS| SCRIPT| STATEMENTS| OPEN_QUOTE| BACKSLASH| TEMPLATE)?)$/;
 const PROFILE_REFUSAL = /^(?:(?:UNKNOWN_)?PROFILE (.*)|NO_PROFILES)$/;
 const TABLE_REFUSAL = /^SYNTAX \d+ (?:ONE|THIRD)_COLUMN$/;
 
