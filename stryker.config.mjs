@@ -12,7 +12,7 @@ const AREAS = {
   },
   search: {
     mutate: [
-      'apps/server/src/writes/{read-only/search-tree,planners/replace-plan}.ts',
+      'apps/server/src/{read-jobs/search-tree,writes/operations/replace-plan}.ts',
       'apps/web/src/pages/tree/search/{search-form,search-page,search-results,use-hits,use-matches}.{ts,tsx}',
       'packages/values/src/replace.ts',
     ],

@@ -1,4 +1,4 @@
-import type { ManualTopic } from '../src/shared/ui/manual-link.tsx';
+import type { ManualTopic } from '../src/shared/ui/links/manual-link.tsx';
 
 /** The section in docs/ for each topic that the page links to. Without a Chinese one, the English one is shown. */
 export const SECTIONS: Readonly<Record<ManualTopic, { readonly en: string; readonly zh?: string }>> = {

@@ -17,7 +17,7 @@ import { aclDrafts } from '../src/shared/stores/acl-drafts.ts';
 import { changeEmitter } from '../src/shared/stores/changes.ts';
 import { releaseClosedNodes } from '../src/shared/stores/node-query.ts';
 import { type StreamState, streamStore } from '../src/shared/stores/stream-store.ts';
-import { toast } from '../src/shared/ui/toast.ts';
+import { toast } from '../src/shared/ui/overlays/toast.ts';
 import { ensemble } from './pages/ensemble/members.ts';
 
 export const OPEN: GuardView = { connection: 'local', mode: 'open', unlockedUntilMs: null, prefixes: [] };

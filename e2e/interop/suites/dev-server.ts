@@ -216,7 +216,7 @@ async function useOtherParts({ report, copy, dev, page }: Setup): Promise<void> 
   });
   await report.check('the manual opens, and shows an edit after a reload', async () => {
     const link =
-      "import('/src/shared/ui/manual-link.tsx').then((links) => links.manualAddress('recipes', 'en'))";
+      "import('/src/shared/ui/links/manual-link.tsx').then((links) => links.manualAddress('recipes', 'en'))";
     await page.goto(dev.origin + (await page.evaluate<string>(link)));
     await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
     copy.edit('docs/guide/install.md', '# ', '# Edited ');

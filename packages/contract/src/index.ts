@@ -1,121 +1,119 @@
-export * from './acl.ts';
-export * from './acl-equality.ts';
-export * from './audit.ts';
-export * from './backup-moment.ts';
-export * from './call-fault-text.ts';
-export * from './capabilities.ts';
-export * from './change-effects.ts';
-export type * from './client-recovery.ts';
-export * from './connection.ts';
-export * from './control.ts';
-export * from './demo-started.ts';
-export * from './digest-id.ts';
-export * from './failover.ts';
-export * from './fault.ts';
-export * from './fault-text.ts';
-export * from './file-problem-text.ts';
-export * from './git-modules.ts';
-export * from './guard.ts';
-export * from './host-of.ts';
-export * from './keeper.ts';
-export * from './kraft.ts';
-export * from './limit-text.ts';
+export * from './access/audit.ts';
+export * from './access/me.ts';
+export * from './access/right.ts';
+export * from './activity/own-changes.ts';
+export * from './applications/change-effects.ts';
+export * from './applications/kraft.ts';
+export * from './applications/own-lock.ts';
+export * from './applications/recipe-summary.ts';
+export * from './backups/backup-moment.ts';
+export * from './backups/file-problem-text.ts';
+export * from './clients/host-of.ts';
+export * from './clients/session.ts';
+export * from './clients/session-late.ts';
+export * from './clients/session-search.ts';
+export * from './clients/watch.ts';
+export * from './connections/capabilities.ts';
+export * from './connections/connection.ts';
+export * from './connections/demo-started.ts';
+export * from './connections/storage.ts';
+export * from './ensemble/control.ts';
+export * from './ensemble/keeper.ts';
+export * from './ensemble/link-counts.ts';
+export type * from './ensemble/member-condition.ts';
+export * from './ensemble/reason.ts';
+export * from './ensemble/series.ts';
+export * from './ensemble/words.ts';
+export type * from './failover/client-recovery.ts';
+export * from './failover/failover.ts';
+export * from './faults/call-fault-text.ts';
+export * from './faults/fault.ts';
+export * from './faults/fault-text.ts';
+export * from './faults/limit-text.ts';
+export * from './faults/problem-text.ts';
+export * from './faults/problem-text-en.ts';
+export * from './faults/problem-text-zh.ts';
+export * from './jobs/git-modules.ts';
+export * from './jobs/ticked-rows.ts';
+export * from './jobs/transfer.ts';
+export * from './jobs/upload-text.ts';
+export * from './jobs/written-paths.ts';
 export * from './limits.ts';
-export * from './link-counts.ts';
-export * from './me.ts';
-export type * from './member-condition.ts';
-export * from './node.ts';
-export * from './outline-node.ts';
-export * from './own-changes.ts';
-export * from './own-lock.ts';
-export * from './problem-text.ts';
-export * from './problem-text-en.ts';
-export * from './problem-text-zh.ts';
-export * from './quota.ts';
-export * from './reason.ts';
-export * from './recipe-summary.ts';
-export * from './right.ts';
 export * from './routes/all-routes.ts';
 export * from './routes/route.ts';
 export * from './routes/route-types.ts';
-export * from './search.ts';
-export * from './sequence-counter.ts';
-export * from './series.ts';
-export * from './session.ts';
-export * from './session-late.ts';
-export * from './session-search.ts';
-export * from './shell.ts';
-export * from './storage.ts';
-export * from './ticked-rows.ts';
-export * from './transfer.ts';
-export * from './upload-text.ts';
-export * from './watch.ts';
-export * from './words.ts';
-export * from './write.ts';
-export * from './written-paths.ts';
+export * from './tree/acl.ts';
+export * from './tree/acl-equality.ts';
+export * from './tree/digest-id.ts';
+export * from './tree/node.ts';
+export * from './tree/outline-node.ts';
+export * from './tree/quota.ts';
+export * from './tree/search.ts';
+export * from './tree/sequence-counter.ts';
+export * from './writes/guard.ts';
+export * from './writes/shell.ts';
+export * from './writes/write.ts';
 
 // These modules also have schemas that only the route tables use, so their public values are named.
 
-export type * from './access.ts';
-export type * from './activity.ts';
+export type * from './access/access.ts';
+export type * from './activity/activity.ts';
 export {
   ACTIVITY_PAGE,
   activityPage,
-} from './activity.ts';
-export type * from './alerts.ts';
-export type * from './application-page.ts';
-export type * from './applications.ts';
-export { applicationList } from './applications.ts';
-export type * from './backups.ts';
-export { backupId, backupSource, backupTrigger } from './backups.ts';
-export type * from './bulk.ts';
-export type * from './children.ts';
-export type * from './compare.ts';
-export { compareBody } from './compare.ts';
-export type * from './data-sources.ts';
-export type * from './demo.ts';
-export type * from './edit.ts';
-export type * from './ensemble.ts';
-export type * from './ensembles.ts';
-export type * from './file-problem.ts';
-export type * from './files.ts';
-export type * from './fix-steps.ts';
-export type * from './health.ts';
-export type * from './job.ts';
+} from './activity/activity.ts';
+export type * from './activity/latest-events.ts';
+export type * from './activity/notice.ts';
+export { noticeView } from './activity/notice.ts';
+export type * from './activity/past.ts';
+export { DIFFERENCES_MAX } from './activity/past.ts';
+export type * from './activity/txn.ts';
+export {
+  VERSION_BYTES_MAX,
+  VERSIONS_MAX,
+} from './activity/txn.ts';
+export type * from './applications/application-page.ts';
+export type * from './applications/applications.ts';
+export { applicationList } from './applications/applications.ts';
+export type * from './applications/recipes.ts';
+export type * from './backups/backups.ts';
+export { backupId, backupSource, backupTrigger } from './backups/backups.ts';
+export type * from './backups/file-problem.ts';
+export type * from './backups/files.ts';
+export type * from './backups/opened-copy.ts';
+export type * from './clients/load.ts';
+export type * from './clients/session-page.ts';
+export type * from './connections/data-sources.ts';
+export type * from './connections/demo.ts';
+export type * from './connections/ensembles.ts';
+export type * from './ensemble/ensemble.ts';
+export type * from './ensemble/non-members.ts';
+export type { VerdictView } from './ensemble/verdict.ts';
+export type * from './failover/outage-clients.ts';
+export { outageClients } from './failover/outage-clients.ts';
+export type * from './failover/outages.ts';
+export type * from './health/alerts.ts';
+export type * from './health/fix-steps.ts';
+export type * from './health/health.ts';
+export type * from './jobs/bulk.ts';
+export type * from './jobs/compare.ts';
+export { compareBody } from './jobs/compare.ts';
+export type * from './jobs/edit.ts';
+export type * from './jobs/job.ts';
 export {
   jobKind,
   jobView,
-} from './job.ts';
-export * from './job-counts.ts';
-export type * from './latest-events.ts';
-export type * from './load.ts';
+} from './jobs/job.ts';
+export * from './jobs/job-counts.ts';
+export type * from './jobs/plan.ts';
+export type * from './jobs/plan-ticks.ts';
 export type * from './local-text.ts';
-export type * from './matches.ts';
-export type * from './non-members.ts';
-export type * from './notice.ts';
-export { noticeView } from './notice.ts';
-export type * from './opened-copy.ts';
-export type * from './outage-clients.ts';
-export { outageClients } from './outage-clients.ts';
-export type * from './outages.ts';
-export type * from './outline.ts';
-
-export type * from './past.ts';
-export { DIFFERENCES_MAX } from './past.ts';
-export type * from './plan.ts';
-export type * from './plan-ticks.ts';
-export type * from './recipes.ts';
-
-export type * from './session-page.ts';
 export type * from './stream.ts';
 export {
   PAGE_MESSAGE_RIGHTS,
   pageMessage,
   serverMessage,
 } from './stream.ts';
-export type * from './txn.ts';
-export {
-  VERSION_BYTES_MAX,
-  VERSIONS_MAX,
-} from './txn.ts';
-export type { VerdictView } from './verdict.ts';
+export type * from './tree/children.ts';
+export type * from './tree/matches.ts';
+export type * from './tree/outline.ts';

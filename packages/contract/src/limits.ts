@@ -1,8 +1,8 @@
-import type { DemoActorId } from './demo.ts';
-import type { EnsembleState } from './ensembles.ts';
-import type { RecipeKind } from './recipes.ts';
-import type { Right, Role } from './right.ts';
-import type { CreateKind } from './write.ts';
+import type { Right, Role } from './access/right.ts';
+import type { RecipeKind } from './applications/recipes.ts';
+import type { DemoActorId } from './connections/demo.ts';
+import type { EnsembleState } from './connections/ensembles.ts';
+import type { CreateKind } from './writes/write.ts';
 
 // Numbers shared by server and page. They are separate from the schemas so that the page does not load the
 // schema library.

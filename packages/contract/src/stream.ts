@@ -1,6 +1,10 @@
 import Type, { type Static } from 'typebox';
-import { dataSourceView } from './data-sources.ts';
-import { demoView, scenarioView } from './demo.ts';
+import type { Right } from './access/right.ts';
+import { noticeView } from './activity/notice.ts';
+import { followedRecipe, recipeView } from './applications/recipes.ts';
+import { fileProblem } from './backups/file-problem.ts';
+import { dataSourceView } from './connections/data-sources.ts';
+import { demoView, scenarioView } from './connections/demo.ts';
 import {
   clientView,
   ensembleView,
@@ -9,21 +13,17 @@ import {
   standingView,
   txnBucket,
   znodeChange,
-} from './ensemble.ts';
-import { failoverMark, failoverSummary } from './failover.ts';
-import { fault } from './fault.ts';
-import { fileProblem } from './file-problem.ts';
-import { guardView } from './guard.ts';
-import { healthState } from './health.ts';
-import { jobView } from './job.ts';
+} from './ensemble/ensemble.ts';
+import { linkCounts } from './ensemble/link-counts.ts';
+import { failoverMark, failoverSummary } from './failover/failover.ts';
+import { fault } from './faults/fault.ts';
+import { healthState } from './health/health.ts';
+import { jobView } from './jobs/job.ts';
 import { FIGURES_MS_MAX, OPEN_PATHS_MAX, RECIPES_FOLLOWED_MAX, SHOWN_PATHS_MAX } from './limits.ts';
-import { linkCounts } from './link-counts.ts';
-import { statView } from './node.ts';
-import { noticeView } from './notice.ts';
-import { outlineView } from './outline.ts';
-import { followedRecipe, recipeView } from './recipes.ts';
-import type { Right } from './right.ts';
 import { isMasked, noExtraKeys, orNull, wallMs, znodePath } from './scalars.ts';
+import { statView } from './tree/node.ts';
+import { outlineView } from './tree/outline.ts';
+import { guardView } from './writes/guard.ts';
 
 /**
  * Position from which a page resumes the change stream. `stream` identifies the current run of the server process, and

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { isMaskedAcl, isSameAcl } from '../src/acl-equality.ts';
+import { isMaskedAcl, isSameAcl } from '../src/tree/acl-equality.ts';
 
 const anyone = { scheme: 'world', id: 'anyone', perms: 1 };
 const digest = (id: string) => ({ scheme: 'digest', id, perms: 31 });

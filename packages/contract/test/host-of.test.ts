@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { hostOf } from '../src/host-of.ts';
+import { hostOf } from '../src/clients/host-of.ts';
 
 it.each([
   ['10.0.0.7:41234', '10.0.0.7'],

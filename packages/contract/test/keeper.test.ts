@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { keeperReleaseOf, storedAcl } from '../src/keeper.ts';
+import { keeperReleaseOf, storedAcl } from '../src/ensemble/keeper.ts';
 
 const open = { scheme: 'world', id: 'anyone', perms: 31 };
 const readable = { ...open, perms: 1 };

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { withSummary } from '../src/recipe-summary.ts';
-import type { FoundRecipe, RecipeKind, RecipeParticipant, RecipeView } from '../src/recipes.ts';
+import { withSummary } from '../src/applications/recipe-summary.ts';
+import type { FoundRecipe, RecipeKind, RecipeParticipant, RecipeView } from '../src/applications/recipes.ts';
 
 const listed = (kind: RecipeKind, path = '/a'): FoundRecipe => ({
   path,

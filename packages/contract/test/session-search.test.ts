@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { isPublicSearch, readSessionSearch } from '../src/session-search.ts';
+import { isPublicSearch, readSessionSearch } from '../src/clients/session-search.ts';
 
 const ID = '0x100000f01170011';
 

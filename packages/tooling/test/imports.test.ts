@@ -71,7 +71,7 @@ const LAYERS: Record<string, readonly (readonly string[])[]> = {
     ['source'],
     ['auth'],
     ['writes'],
-    ['features'],
+    ['read-jobs', 'features'],
     ['backups'],
     ['history'],
     ['health'],
@@ -85,7 +85,7 @@ const LAYERS: Record<string, readonly (readonly string[])[]> = {
     ['transfer'],
     ['jobs'],
     ['plans', 'compare'],
-    ['planners', 'approval', 'writer', 'read-only'],
+    ['operations', 'approval', 'execution'],
     ['handlers', 'shell'],
   ],
   'apps/server/src/source/ensemble': [

@@ -8,6 +8,7 @@ import { withPastRules } from '../auth/access/past-rules.ts';
 import { protectedBelow } from '../base/chroot.ts';
 import { ApplicationOwners } from '../features/applications/ownership/application-owners.ts';
 import { EnclosingApplication } from '../features/applications/ownership/enclosing-application.ts';
+import { readHandlers } from '../read-jobs/read-handlers.ts';
 import type { WatchedEnsemble } from '../source/ensemble/settings/watched-ensemble.ts';
 import { missingFrom } from '../storage/state/missing-record.ts';
 import { SessionLogins } from '../writes/acl/identity.ts';
@@ -22,8 +23,8 @@ import { harmCheck } from '../writes/guard/harm-check.ts';
 import type { SafeModeGuard } from '../writes/guard/safe-mode.ts';
 import type { SharedLocks } from '../writes/guard/shared-locks.ts';
 import { declaredPaths, UnmatchedPaths } from '../writes/guard/unmatched-paths.ts';
-import { allHandlers, planFor } from '../writes/handlers/all-handlers.ts';
 import { checkPlanned } from '../writes/handlers/planned-steps.ts';
+import { planFor, writeHandlers } from '../writes/handlers/write-handlers.ts';
 import { type EnsembleHandle, EnsembleHandles } from '../writes/jobs/ensemble-handles.ts';
 import type { JobContext } from '../writes/jobs/job-context.ts';
 import { JobRunner } from '../writes/jobs/job-runner.ts';
@@ -256,7 +257,10 @@ export async function openJobs(
   });
   const jobs: JobRunner = await JobRunner.open({
     dir: join(state.recordsDir, 'jobs'),
-    handlers: (runner) => allHandlers(jobContextOf(runner)),
+    handlers(runner) {
+      const jobContext = jobContextOf(runner);
+      return { ...readHandlers(async () => jobContext), ...writeHandlers(jobContext) };
+    },
     checks,
     missing: (id) => missing('jobs', id, 'NOT_FOUND'),
     audit,

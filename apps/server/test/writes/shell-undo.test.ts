@@ -3,7 +3,7 @@ import type { Fault, ShellBody, ShellResult } from '@vivarium/contract';
 import { joinPath, OpCode } from '@vivarium/jute';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { seeds } from '../../../../e2e/harness/runs.ts';
-import { WRITES_AT_ONCE } from '../../src/writes/writer/job-writes.ts';
+import { WRITES_AT_ONCE } from '../../src/writes/execution/job-writes.ts';
 import { Asker, countOf } from '../asker.ts';
 import { enter, startTestDashboard, type TestDashboard } from '../dashboard.ts';
 import { SHELL_LINES } from '../http/routes/shell-lines.ts';

@@ -5,11 +5,11 @@ import { EditConnectionLink } from '../shared/connection/edit-link.tsx';
 import { useSavedTexts } from '../shared/connection/saved-en.ts';
 import { SavedStatus } from '../shared/connection/saved-status.tsx';
 import { currentEnsemble, pageAddress } from '../shared/http/address.ts';
-import { Button, buttonClass } from '../shared/ui/button.tsx';
-import { FaultNote } from '../shared/ui/fault-note.tsx';
-import { Heading } from '../shared/ui/page-heading.tsx';
-import { usePageTitle } from '../shared/ui/page-title.ts';
-import { Pane, Panes } from '../shared/ui/pane.tsx';
+import { Button, buttonClass } from '../shared/ui/controls/button.tsx';
+import { Heading } from '../shared/ui/layout/page-heading.tsx';
+import { usePageTitle } from '../shared/ui/layout/page-title.ts';
+import { Pane, Panes } from '../shared/ui/layout/pane.tsx';
+import { FaultNote } from '../shared/ui/notes/fault-note.tsx';
 
 /** Shown at the address of a saved connection that is disconnected, cannot start, or leads to another ensemble now. */
 export function ClosedConnection({ saved: { name, title, status } }: { readonly saved: SavedConnection }) {

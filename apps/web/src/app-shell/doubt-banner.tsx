@@ -6,9 +6,9 @@ import { formatTimestamp } from '../shared/i18n/format.ts';
 import { escapeInvisible } from '../shared/path.ts';
 import { useRightDisabledReason } from '../shared/stores/disabled-reason.ts';
 import { useStream } from '../shared/stores/stream-store.ts';
-import { Button } from '../shared/ui/button.tsx';
-import { FaultNote } from '../shared/ui/fault-note.tsx';
-import { StatusIcon } from '../shared/ui/status.tsx';
+import { Button } from '../shared/ui/controls/button.tsx';
+import { FaultNote } from '../shared/ui/notes/fault-note.tsx';
+import { StatusIcon } from '../shared/ui/notes/status.tsx';
 
 /**
  * Banner shown when the ensemble's znode tree does not match the one that the dashboard saw earlier. It asks whether

@@ -10,8 +10,8 @@ import {
   LOUD_TAG,
   useStream,
 } from '../shared/stores/stream-store.ts';
-import { lazyComponent } from '../shared/ui/lazy-component.tsx';
-import { useIsPhone } from '../shared/ui/use-is-phone.ts';
+import { useIsPhone } from '../shared/ui/layout/use-is-phone.ts';
+import { lazyComponent } from '../shared/ui/loading/lazy-component.tsx';
 import { useMomentParam } from '../shared/url/moment-search.ts';
 import { ControlPrompt } from './control-prompt.tsx';
 import { DemoButton } from './demo/demo-button.tsx';

@@ -5,7 +5,7 @@ import { verdictSentence } from '../shared/member/verdict.ts';
 import { useStore } from '../shared/store.ts';
 import { useShortenNames } from '../shared/stores/member-names.ts';
 import { showsNoQuorum, streamStore } from '../shared/stores/stream-store.ts';
-import { titleNotice } from '../shared/ui/page-title.ts';
+import { titleNotice } from '../shared/ui/layout/page-title.ts';
 import { notify } from './notifications.ts';
 
 /** How long the tab title keeps announcing a new leader once the tab is visible, ms. */

@@ -6,9 +6,9 @@ import { useTranslate } from '../shared/i18n/language.ts';
 import { useNowMs } from '../shared/stores/clock.ts';
 import { useStream } from '../shared/stores/stream-store.ts';
 import { useTree } from '../shared/stores/tree-context.ts';
-import css from '../shared/ui/banner.module.css';
-import { Button } from '../shared/ui/button.tsx';
-import { FaultAlert } from '../shared/ui/fault-note.tsx';
+import { Button } from '../shared/ui/controls/button.tsx';
+import css from '../shared/ui/notes/banner.module.css';
+import { FaultAlert } from '../shared/ui/notes/fault-note.tsx';
 
 /** Banner for a lost connection to the Vivarium server: shows the time of the last update and the next retry. */
 export function LinkBanner() {

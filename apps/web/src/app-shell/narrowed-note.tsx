@@ -2,7 +2,7 @@ import { Gauge } from 'lucide-react';
 import { formatTime } from '../shared/i18n/format.ts';
 import { useTranslate } from '../shared/i18n/language.ts';
 import { useStream } from '../shared/stores/stream-store.ts';
-import css from '../shared/ui/banner.module.css';
+import css from '../shared/ui/notes/banner.module.css';
 
 /** Tells the user that the dashboard could not keep up with all changes, and watches only the open znodes. */
 export function NarrowedNote() {

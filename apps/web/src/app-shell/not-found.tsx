@@ -5,11 +5,11 @@ import { useEnsembles, worstFirst } from '../shared/ensembles/use-ensembles.ts';
 import { currentEnsemble, isHome, pageAddress } from '../shared/http/address.ts';
 import { useTranslate } from '../shared/i18n/language.ts';
 import { escapeInvisible } from '../shared/path.ts';
-import { EmptyState } from '../shared/ui/empty-state.tsx';
-import { lazyComponent } from '../shared/ui/lazy-component.tsx';
-import { Heading } from '../shared/ui/page-heading.tsx';
-import { usePageTitle } from '../shared/ui/page-title.ts';
-import { Pane, Panes } from '../shared/ui/pane.tsx';
+import { EmptyState } from '../shared/ui/layout/empty-state.tsx';
+import { Heading } from '../shared/ui/layout/page-heading.tsx';
+import { usePageTitle } from '../shared/ui/layout/page-title.ts';
+import { Pane, Panes } from '../shared/ui/layout/pane.tsx';
+import { lazyComponent } from '../shared/ui/loading/lazy-component.tsx';
 import { whyAddress } from '../shared/url/access-search.ts';
 
 const ClosedConnection = lazyComponent(

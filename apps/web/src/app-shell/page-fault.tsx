@@ -2,9 +2,9 @@ import { useEffect } from 'react';
 import { useTranslate } from '../shared/i18n/language.ts';
 import { useStore } from '../shared/store.ts';
 import { isOutdated, isTextAtStake } from '../shared/stores/version.ts';
-import css from '../shared/ui/banner.module.css';
-import { Button } from '../shared/ui/button.tsx';
-import { ErrorNote } from '../shared/ui/fault-note.tsx';
+import { Button } from '../shared/ui/controls/button.tsx';
+import css from '../shared/ui/notes/banner.module.css';
+import { ErrorNote } from '../shared/ui/notes/fault-note.tsx';
 
 /**
  * Error view for a page that failed to render. If the server runs a newer version of the dashboard, reloads the page

@@ -4,7 +4,7 @@ import { type MessageKey, useTranslate } from '../shared/i18n/language.ts';
 import { useStore } from '../shared/store.ts';
 import { lastTreeLocation } from '../shared/stores/last-tree-location.ts';
 import { useStream } from '../shared/stores/stream-store.ts';
-import { Status } from '../shared/ui/status.tsx';
+import { Status } from '../shared/ui/notes/status.tsx';
 import { linkBack } from './link-back.ts';
 import { entryOf, type MenuEntry, type MenuGroup, nameOfEntry, type Page, pageAt } from './pages.ts';
 

@@ -2,7 +2,7 @@ import { useNavigate } from '@tanstack/react-router';
 import { useEffect } from 'react';
 import { currentEnsemble } from '../shared/http/address.ts';
 import { isMotionPaused, pauseMotion } from '../shared/stores/motion.ts';
-import { allowsLetterShortcuts } from '../shared/ui/letter-keys.ts';
+import { allowsLetterShortcuts } from '../shared/ui/keyboard/letter-keys.ts';
 import { linkBack } from './link-back.ts';
 import { PAGES } from './pages.ts';
 

@@ -1,9 +1,9 @@
 import { Link, useMatches } from '@tanstack/react-router';
 import { Suspense, useEffect, useState } from 'react';
 import { useTranslate } from '../shared/i18n/language.ts';
-import { besideTabs } from '../shared/ui/beside-tabs.tsx';
-import { lazyComponent } from '../shared/ui/lazy-component.tsx';
-import tabsCss from '../shared/ui/tabs.module.css';
+import { besideTabs } from '../shared/ui/controls/beside-tabs.tsx';
+import tabsCss from '../shared/ui/controls/tabs.module.css';
+import { lazyComponent } from '../shared/ui/loading/lazy-component.tsx';
 import { linkBack } from './link-back.ts';
 import { Count } from './page-groups.tsx';
 import css from './page-tabs.module.css';

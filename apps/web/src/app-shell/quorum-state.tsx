@@ -7,7 +7,7 @@ import { useIsQuorumInHeading, useOutageSentence } from '../shared/member/outage
 import { verdictSentence, verdictSummary } from '../shared/member/verdict.ts';
 import { useShortenNames } from '../shared/stores/member-names.ts';
 import { hasConnectionProblem, isWhole, showsNoQuorum, useStream } from '../shared/stores/stream-store.ts';
-import { StatusIcon, type StatusLevel } from '../shared/ui/status.tsx';
+import { StatusIcon, type StatusLevel } from '../shared/ui/notes/status.tsx';
 import css from './shell.module.css';
 
 /** Says in the top bar who leads, or who is missing from the quorum. Shows nothing above a past state. */

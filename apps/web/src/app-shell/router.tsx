@@ -10,7 +10,7 @@ import type { FunctionComponent } from 'react';
 import { OverviewPage } from '../pages/overview/overview-page.tsx';
 import { basePath, currentEnsemble, ensembleIn, isHome, pageAddress } from '../shared/http/address.ts';
 import { sourceHas } from '../shared/source.ts';
-import { loadModule } from '../shared/ui/load-module.ts';
+import { loadModule } from '../shared/ui/loading/load-module.ts';
 import { validateAccessSearch } from '../shared/url/access-search.ts';
 import { validateActivitySearch } from '../shared/url/activity-search.ts';
 import { validateCompareSearch } from '../shared/url/compare-search.ts';

@@ -1,10 +1,10 @@
 import { type HTMLAttributes, type ReactNode, Suspense, useEffect, useRef } from 'react';
 import { WriteConfirmation } from '../shared/confirmation/write-confirmation.tsx';
 import { useTranslate } from '../shared/i18n/language.ts';
-import { Button } from '../shared/ui/button.tsx';
-import { keepFocus, parkFocus } from '../shared/ui/keep-focus.ts';
-import { ToastLine } from '../shared/ui/toast-line.tsx';
-import { useIsPhone } from '../shared/ui/use-is-phone.ts';
+import { Button } from '../shared/ui/controls/button.tsx';
+import { keepFocus, parkFocus } from '../shared/ui/keyboard/keep-focus.ts';
+import { useIsPhone } from '../shared/ui/layout/use-is-phone.ts';
+import { ToastLine } from '../shared/ui/overlays/toast-line.tsx';
 import { Logo } from './logo.tsx';
 import { PaletteButton } from './palette/palette-button.tsx';
 import { PreferencesMenu } from './preferences.tsx';

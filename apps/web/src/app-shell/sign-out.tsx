@@ -11,9 +11,9 @@ import { isSignedOut } from '../shared/http/fault.ts';
 import { forgetKey } from '../shared/http/key.ts';
 import { formatTimestamp } from '../shared/i18n/format.ts';
 import { displayPath } from '../shared/path.ts';
-import { Button } from '../shared/ui/button.tsx';
-import { Dialog, DialogActions, dialogCss } from '../shared/ui/dialog.tsx';
-import { FaultNote } from '../shared/ui/fault-note.tsx';
+import { Button } from '../shared/ui/controls/button.tsx';
+import { FaultNote } from '../shared/ui/notes/fault-note.tsx';
+import { Dialog, DialogActions, dialogCss } from '../shared/ui/overlays/dialog.tsx';
 import { collectUnsaved, leavePage, unsavedPaths } from './user-change.ts';
 
 const LISTED_PATHS_MAX = 3;

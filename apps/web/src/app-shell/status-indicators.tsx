@@ -6,7 +6,7 @@ import { useTranslate } from '../shared/i18n/language.ts';
 import { verdictSentence } from '../shared/member/verdict.ts';
 import { useClockValue } from '../shared/stores/clock.ts';
 import { showsNoQuorum, urgentCountOf, useStream } from '../shared/stores/stream-store.ts';
-import { StatusIcon } from '../shared/ui/status.tsx';
+import { StatusIcon } from '../shared/ui/notes/status.tsx';
 import noQuorumIcon from './favicon-no-quorum.svg';
 import problemIcon from './favicon-problem.svg';
 import css from './gap-note.module.css';

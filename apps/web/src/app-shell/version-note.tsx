@@ -2,8 +2,8 @@ import { RefreshCw } from 'lucide-react';
 import { useTranslate } from '../shared/i18n/language.ts';
 import { useStore } from '../shared/store.ts';
 import { isOutdated } from '../shared/stores/version.ts';
-import css from '../shared/ui/banner.module.css';
-import { Button } from '../shared/ui/button.tsx';
+import { Button } from '../shared/ui/controls/button.tsx';
+import css from '../shared/ui/notes/banner.module.css';
 
 /**
  * Tells the user that the server has a newer version of the web app. After such an upgrade, this tab can no longer

@@ -6,7 +6,7 @@ import { LinkBanner } from '../../src/app-shell/link-banner.tsx';
 import { formatTime } from '../../src/shared/i18n/format.ts';
 import { TreeContext } from '../../src/shared/stores/tree-context.ts';
 import type { TreeStore } from '../../src/shared/stores/tree-store.ts';
-import { FaultNote } from '../../src/shared/ui/fault-note.tsx';
+import { FaultNote } from '../../src/shared/ui/notes/fault-note.tsx';
 import { PageBench, press, report } from '../page-bench.tsx';
 import { ensemble, lost } from '../pages/ensemble/members.ts';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { withoutLineEnds } from '../../src/shared/ui/line-ends.ts';
+import { withoutLineEnds } from '../../src/shared/ui/text/line-ends.ts';
 
 it('hides line ends that stay, and never hides a change of them', () => {
   const ends = ['', '\n', '\r\n', '\r', '\r\r\n'];

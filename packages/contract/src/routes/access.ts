@@ -1,4 +1,4 @@
-import { accessPage, accessQuery } from '../access.ts';
+import { accessPage, accessQuery } from '../access/access.ts';
 import type { RouteTable } from './route.ts';
 
 /** Routes that explain a person's rights. Only admins may ask about others. */

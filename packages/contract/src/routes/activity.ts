@@ -7,10 +7,10 @@ import {
   foldGroups,
   foldQuery,
   writesQuery,
-} from '../activity.ts';
-import { latestEvents, latestQuery } from '../latest-events.ts';
-import { outageClients, outageClientsQuery } from '../outage-clients.ts';
-import { outageList } from '../outages.ts';
+} from '../activity/activity.ts';
+import { latestEvents, latestQuery } from '../activity/latest-events.ts';
+import { outageClients, outageClientsQuery } from '../failover/outage-clients.ts';
+import { outageList } from '../failover/outages.ts';
 import type { RouteTable } from './route.ts';
 
 /** Routes of the activity list. */

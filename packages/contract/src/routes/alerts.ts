@@ -1,4 +1,4 @@
-import { alertsView, alertTestBody, alertTestResult } from '../alerts.ts';
+import { alertsView, alertTestBody, alertTestResult } from '../health/alerts.ts';
 import type { RouteTable } from './route.ts';
 
 /** The alert rules with their state, and a test message to a destination from the configuration file. */

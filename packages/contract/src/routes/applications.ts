@@ -1,3 +1,4 @@
+import { presentOrPast } from '../activity/past.ts';
 import {
   applicationDetails,
   applicationQuery,
@@ -9,9 +10,8 @@ import {
   unforgetBody,
   unitRows,
   znodeMeanings,
-} from '../application-page.ts';
-import { applicationList } from '../applications.ts';
-import { presentOrPast } from '../past.ts';
+} from '../applications/application-page.ts';
+import { applicationList } from '../applications/applications.ts';
 import type { RouteTable } from './route.ts';
 
 /** The applications that use the ensemble, recognized by the layout of their znodes. */

@@ -1,4 +1,4 @@
-import { auditCheck, auditPage, auditQuery } from '../audit.ts';
+import { auditCheck, auditPage, auditQuery } from '../access/audit.ts';
 import type { RouteTable } from './route.ts';
 
 /** The log of all writes from this dashboard. Reading several years of it from disk is slow. */

@@ -6,7 +6,7 @@ import {
   pinBackupBody,
   saveScheduleBody,
   saveScheduleResult,
-} from '../backups.ts';
+} from '../backups/backups.ts';
 import type { RouteTable } from './route.ts';
 
 /** Backups of the ensemble. `start` returns at once; `running` in the view shows the progress. */

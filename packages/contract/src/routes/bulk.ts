@@ -5,11 +5,11 @@ import {
   copyTreeBody,
   deletePlanBody,
   deleteTreeBody,
-} from '../bulk.ts';
-import { editBody, editPlanBody } from '../edit.ts';
-import { jobResult } from '../job.ts';
+} from '../jobs/bulk.ts';
+import { editBody, editPlanBody } from '../jobs/edit.ts';
+import { jobResult } from '../jobs/job.ts';
 import { SELECTION_BYTES_MAX } from '../limits.ts';
-import { replaceBody, replacePlanBody, searchBody, sizesBody } from '../search.ts';
+import { replaceBody, replacePlanBody, searchBody, sizesBody } from '../tree/search.ts';
 import type { RouteTable } from './route.ts';
 
 /** Jobs on a whole subtree. */

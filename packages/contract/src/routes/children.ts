@@ -1,3 +1,5 @@
+import { jobResult } from '../jobs/job.ts';
+import { SELECTION_BYTES_MAX } from '../limits.ts';
 import {
   cleanupBody,
   cleanupPlanBody,
@@ -5,9 +7,7 @@ import {
   listingRows,
   listingRowsQuery,
   listingView,
-} from '../children.ts';
-import { jobResult } from '../job.ts';
-import { SELECTION_BYTES_MAX } from '../limits.ts';
+} from '../tree/children.ts';
 import type { RouteTable } from './route.ts';
 
 /** The children of a znode as a table, and deleting many of them. */

@@ -1,6 +1,6 @@
-import { clientPorts, reachBody, reachResult } from '../connection.ts';
-import { connectionView } from '../data-sources.ts';
-import { storageView } from '../storage.ts';
+import { clientPorts, reachBody, reachResult } from '../connections/connection.ts';
+import { connectionView } from '../connections/data-sources.ts';
+import { storageView } from '../connections/storage.ts';
 import type { RouteTable } from './route.ts';
 
 /** The dashboard's data sources. */

@@ -6,7 +6,7 @@ import {
   lastScenario,
   scenarioBody,
   scenarioView,
-} from '../demo.ts';
+} from '../connections/demo.ts';
 import type { RouteTable } from './route.ts';
 
 /** The demo clients and scenarios of an embedded ensemble. */

@@ -1,6 +1,6 @@
-import { canaryBody, controlBody, controlResult, membersBody, membersView } from '../control.ts';
-import { standingView } from '../ensemble.ts';
-import { failoverQuery, failoverView } from '../failover.ts';
+import { canaryBody, controlBody, controlResult, membersBody, membersView } from '../ensemble/control.ts';
+import { standingView } from '../ensemble/ensemble.ts';
+import { failoverQuery, failoverView } from '../failover/failover.ts';
 import type { RouteTable } from './route.ts';
 
 /** Recorded elections, and actions on members. */

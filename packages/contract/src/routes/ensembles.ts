@@ -13,7 +13,7 @@ import {
   removeEnsembleBody,
   savedConnection,
   switchEnsembleBody,
-} from '../ensembles.ts';
+} from '../connections/ensembles.ts';
 import type { RouteTable } from './route.ts';
 
 /** The server's ensembles. If it was started with `vivarium up`, the page can make and change connections. */

@@ -1,6 +1,6 @@
-import { filesView, repairBody, repairPlan, repairPlanQuery, repairResult } from '../files.ts';
-import { healthReportQuery } from '../health.ts';
-import { openedCopy, openedCopyQuery } from '../opened-copy.ts';
+import { filesView, repairBody, repairPlan, repairPlanQuery, repairResult } from '../backups/files.ts';
+import { openedCopy, openedCopyQuery } from '../backups/opened-copy.ts';
+import { healthReportQuery } from '../health/health.ts';
 import type { RouteTable } from './route.ts';
 
 /** The verdict on the files of `vivarium open`, and their repair. A dashboard of a running ensemble answers 404. */

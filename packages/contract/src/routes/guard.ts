@@ -1,4 +1,4 @@
-import { guardBody, guardView } from '../guard.ts';
+import { guardBody, guardView } from '../writes/guard.ts';
 import type { RouteTable } from './route.ts';
 
 /** Write protection settings. */

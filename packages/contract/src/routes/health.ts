@@ -1,4 +1,4 @@
-import { membershipPlan, membershipQuery } from '../fix-steps.ts';
+import { membershipPlan, membershipQuery } from '../health/fix-steps.ts';
 import {
   checkBody,
   explainBody,
@@ -7,7 +7,7 @@ import {
   healthView,
   muteBody,
   unmuteBody,
-} from '../health.ts';
+} from '../health/health.ts';
 import { PASTED_CHARS_MAX } from '../limits.ts';
 import type { RouteTable } from './route.ts';
 

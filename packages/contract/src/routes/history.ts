@@ -1,4 +1,4 @@
-import { historyQuery, nodeHistory } from '../txn.ts';
+import { historyQuery, nodeHistory } from '../activity/txn.ts';
 import type { RouteTable } from './route.ts';
 
 /** The transactions that the dashboard has observed, and the versions of a znode. */

@@ -1,4 +1,4 @@
-import { authBody, identityQuery, identityView } from '../acl.ts';
+import { authBody, identityQuery, identityView } from '../tree/acl.ts';
 import type { RouteTable } from './route.ts';
 
 /** The identities of the dashboard's own ZooKeeper session. */

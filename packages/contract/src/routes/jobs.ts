@@ -8,9 +8,9 @@ import {
   jobQuery,
   jobResult,
   resumeBody,
-} from '../job.ts';
+} from '../jobs/job.ts';
+import { planRows, planRowsQuery, tickedPlanBody } from '../jobs/plan.ts';
 import { SELECTION_BYTES_MAX } from '../limits.ts';
-import { planRows, planRowsQuery, tickedPlanBody } from '../plan.ts';
 import type { RouteTable } from './route.ts';
 
 /** Jobs and their results. Users who have only the `view` right can still cancel their own jobs. */

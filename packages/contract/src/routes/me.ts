@@ -1,4 +1,4 @@
-import { me } from '../me.ts';
+import { me } from '../access/me.ts';
 import type { RouteTable } from './route.ts';
 
 /** Route that names the signed-in person and the end of their session. */

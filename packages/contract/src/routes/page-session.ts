@@ -1,5 +1,5 @@
 import Type from 'typebox';
-import { leaveResult } from '../me.ts';
+import { leaveResult } from '../access/me.ts';
 import { ticketResult } from '../stream.ts';
 import type { RouteTable } from './route.ts';
 

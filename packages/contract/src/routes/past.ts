@@ -1,7 +1,3 @@
-import { jobResult } from '../job.ts';
-import { SELECTION_BYTES_MAX } from '../limits.ts';
-import { childrenPage } from '../node.ts';
-import { outlineView } from '../outline.ts';
 import {
   momentQuery,
   momentView,
@@ -14,7 +10,11 @@ import {
   restoreBody,
   restorePlanBody,
   restoreWarnings,
-} from '../past.ts';
+} from '../activity/past.ts';
+import { jobResult } from '../jobs/job.ts';
+import { SELECTION_BYTES_MAX } from '../limits.ts';
+import { childrenPage } from '../tree/node.ts';
+import { outlineView } from '../tree/outline.ts';
 import type { RouteTable } from './route.ts';
 
 /** The tree as it was at earlier moments. Loading a large past tree can be slow. */

@@ -1,5 +1,5 @@
-import { nodeQuery } from '../node.ts';
-import { quotaBody, quotaView } from '../quota.ts';
+import { nodeQuery } from '../tree/node.ts';
+import { quotaBody, quotaView } from '../tree/quota.ts';
 import type { RouteTable } from './route.ts';
 
 /** Limits of a subtree. */

@@ -1,4 +1,4 @@
-import { foundQuery, foundRecipes, recipeQuery, recipeView } from '../recipes.ts';
+import { foundQuery, foundRecipes, recipeQuery, recipeView } from '../applications/recipes.ts';
 import type { RouteTable } from './route.ts';
 
 /**

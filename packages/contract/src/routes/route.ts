@@ -1,5 +1,5 @@
 import type { TSchema } from 'typebox';
-import type { Right } from '../right.ts';
+import type { Right } from '../access/right.ts';
 
 /** Everything about an HTTP route except its handler. */
 export interface Route {

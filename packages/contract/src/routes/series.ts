@@ -1,4 +1,4 @@
-import { growthView, seriesPage, seriesQuery } from '../series.ts';
+import { growthView, seriesPage, seriesQuery } from '../ensemble/series.ts';
 import type { RouteTable } from './route.ts';
 
 /** Metrics of the members over time. */

@@ -1,5 +1,4 @@
-import { loadQuery, loadView } from '../load.ts';
-import { nodeQuery } from '../node.ts';
+import { loadQuery, loadView } from '../clients/load.ts';
 import {
   blastRadius,
   closeSessionBody,
@@ -8,10 +7,11 @@ import {
   sessionIdsQuery,
   sessionList,
   sessionQuery,
-} from '../session.ts';
-import { sessionPage, sessionPageBody } from '../session-page.ts';
-import { watchList, watchQuery, znodeSessions } from '../watch.ts';
-import { wordQuery, wordView } from '../words.ts';
+} from '../clients/session.ts';
+import { sessionPage, sessionPageBody } from '../clients/session-page.ts';
+import { watchList, watchQuery, znodeSessions } from '../clients/watch.ts';
+import { wordQuery, wordView } from '../ensemble/words.ts';
+import { nodeQuery } from '../tree/node.ts';
 import type { RouteTable } from './route.ts';
 
 /** Routes for sessions, their load, watches and four-letter commands. */

@@ -5,7 +5,7 @@ import {
   shellEvents,
   shellEventsBody,
   shellResult,
-} from '../shell.ts';
+} from '../writes/shell.ts';
 import type { RouteTable } from './route.ts';
 
 /** Request body limit: a command line with 1 MB of znode data, plus headroom. */

@@ -1,7 +1,7 @@
-import { chooseDifferencesBody, compareBody } from '../compare.ts';
-import { jobResult } from '../job.ts';
+import { chooseDifferencesBody, compareBody } from '../jobs/compare.ts';
+import { jobResult } from '../jobs/job.ts';
+import { exportBody, importBody, importPlanBody, uploadQuery, uploadResult } from '../jobs/transfer.ts';
 import { SELECTION_BYTES_MAX, UPLOAD_TYPE } from '../limits.ts';
-import { exportBody, importBody, importPlanBody, uploadQuery, uploadResult } from '../transfer.ts';
 import type { RouteTable } from './route.ts';
 
 /** Export, import and comparison of subtrees. */

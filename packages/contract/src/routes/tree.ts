@@ -1,6 +1,6 @@
-import { aclBody, aclResult } from '../acl.ts';
 import { REQUEST_BYTES_MAX } from '../limits.ts';
-import { matchesBody, matchesResult } from '../matches.ts';
+import { aclBody, aclResult } from '../tree/acl.ts';
+import { matchesBody, matchesResult } from '../tree/matches.ts';
 import {
   accessView,
   childLists,
@@ -13,7 +13,7 @@ import {
   nodeQuery,
   nodeView,
   readNodeQuery,
-} from '../node.ts';
+} from '../tree/node.ts';
 import {
   createBody,
   createResult,
@@ -25,7 +25,7 @@ import {
   setResult,
   sizeCheck,
   sizeCheckQuery,
-} from '../write.ts';
+} from '../writes/write.ts';
 import type { RouteTable } from './route.ts';
 
 /** Request body limit: 1 MB of znode data as base64, its path, and headroom. */

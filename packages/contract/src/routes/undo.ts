@@ -1,6 +1,6 @@
-import { undoBody, undoQuery, undoResult, undoView } from '../guard.ts';
-import { changedValues, changedValuesQuery, ownHistory, ownHistoryQuery } from '../own-changes.ts';
-import { undoForecast, undoForecastQuery } from '../plan.ts';
+import { changedValues, changedValuesQuery, ownHistory, ownHistoryQuery } from '../activity/own-changes.ts';
+import { undoForecast, undoForecastQuery } from '../jobs/plan.ts';
+import { undoBody, undoQuery, undoResult, undoView } from '../writes/guard.ts';
 import type { RouteTable } from './route.ts';
 
 /** Previewing and undoing a write, and the history that the undo records hold. */

@@ -16,7 +16,7 @@ import type { Status, Transactions, Writer } from '../../source/source.ts';
 import type { SessionAliases } from '../../storage/session-aliases.ts';
 import type { MaskPredicate } from '../../tree/masked-tree.ts';
 import { kindsOf } from '../../tree/node-kind.ts';
-import { countRestore, presentOf, type RestoreCounts } from '../../writes/planners/restore-plan.ts';
+import { countRestore, presentOf, type RestoreCounts } from '../../writes/operations/restore-plan.ts';
 import type { Activity } from '../activity/open-activity.ts';
 import { Comparisons, type LaterTree } from './compare.ts';
 import { membersThen } from './members-then.ts';

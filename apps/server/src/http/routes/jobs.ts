@@ -7,6 +7,8 @@ import { type MoveFilter, pastRules, withPastRules } from '../../auth/access/pas
 import { recordReveal } from '../../auth/access/record-reveal.ts';
 import { apiError } from '../../base/faults.ts';
 import type { Principal } from '../../base/principal.ts';
+import { containsDigest, containsMasked } from '../../read-jobs/export/export-tree.ts';
+import { zipContainsMasked } from '../../read-jobs/export/export-zip.ts';
 import type { SessionLogins } from '../../writes/acl/identity.ts';
 import { aclMayGrant, NO_LOGIN, provenIdentities } from '../../writes/acl/lock-out.ts';
 import type { Approvals } from '../../writes/approval/approvals.ts';
@@ -27,8 +29,6 @@ import type { JobRunner } from '../../writes/jobs/job-runner.ts';
 import { readSinceMs, storedPlanOf } from '../../writes/plans/plan-of-job.ts';
 import { planRows } from '../../writes/plans/plan-rows.ts';
 import { selectedView } from '../../writes/plans/selected-plan.ts';
-import { containsDigest, containsMasked } from '../../writes/read-only/export-tree.ts';
-import { zipContainsMasked } from '../../writes/read-only/export-zip.ts';
 import type { UndoStore } from '../../writes/undo/undo-store.ts';
 import { authorOf } from './author-of.ts';
 import { implementRoutes, implementSomeRoutes, type Routes, type SomeHandlers } from './implement.ts';

@@ -10,7 +10,7 @@ import {
 import { StartError } from '@vivarium/host';
 import { nameOf, parentOf } from '@vivarium/jute';
 import { tooLarge } from '../../base/faults.ts';
-import { ZipWriter } from '../../writes/read-only/zip-writer.ts';
+import { ZipWriter } from '../../read-jobs/export/zip-writer.ts';
 import { isHiddenName } from '../../writes/transfer/folder-layout.ts';
 import { outerSubmodules, requireCheckedOut, submodulesIn } from './git-checkout.ts';
 import { recordWithOuterPatterns } from './outer-patterns.ts';

@@ -1,7 +1,7 @@
+import { executePlan } from '../execution/execute-plan.ts';
 import type { Job } from '../jobs/job.ts';
 import type { JobContext } from '../jobs/job-context.ts';
 import { type JobSteps, stepsOf } from '../plans/plan-of-job.ts';
-import { executePlan } from '../writer/execute-plan.ts';
 
 /** Carries out the delete of a subtree. */
 export async function deleteAll(job: Job<'delete'>, context: JobContext, steps: JobSteps): Promise<void> {

@@ -4,8 +4,8 @@ import { FaultError } from '../../base/faults.ts';
 import type { Job } from '../jobs/job.ts';
 import type { JobContext } from '../jobs/job-context.ts';
 import { readSubtree, type WalkWants } from '../jobs/read-subtree.ts';
-import { ImportSources } from '../planners/import-sources.ts';
-import { readExtraNodes } from '../planners/prune-steps.ts';
+import { ImportSources } from '../operations/import-sources.ts';
+import { readExtraNodes } from '../operations/prune-steps.ts';
 import type { StoredPlan } from '../plans/plan-file.ts';
 
 /** The reasons for keeping a znode that depend on its state, so that they may have ended since the preview. */

@@ -4,7 +4,7 @@ import { topmostPaths } from '@vivarium/jute';
 import type { PlanFindings } from '../approval/job-checks.ts';
 import type { JobContext } from '../jobs/job-context.ts';
 import { type JobSpec, mayPrune, previewOf, ticksOf } from '../jobs/job-spec.ts';
-import { stepOf } from '../planners/undo-plan.ts';
+import { stepOf } from '../operations/undo-plan.ts';
 import { StoredPlan } from '../plans/plan-file.ts';
 import { stepFor } from '../plans/plan-of-job.ts';
 import { rowOf } from '../plans/selected-plan.ts';

@@ -1,16 +1,16 @@
 import type { JobKind } from '@vivarium/contract';
 import { isWithin, movedPath, parentOrNull } from '@vivarium/jute';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
+import { executePlan, type SparedPaths } from '../execution/execute-plan.ts';
 import type { Job } from '../jobs/job.ts';
 import type { JobContext } from '../jobs/job-context.ts';
 import { auditedMove } from '../jobs/moves.ts';
-import { parentsIn, stepOf } from '../planners/undo-plan.ts';
+import { parentsIn, stepOf } from '../operations/undo-plan.ts';
 import type { JobSteps } from '../plans/plan-of-job.ts';
 import type { WriteStep } from '../plans/step.ts';
 import { storedParents } from '../undo/emptied-ancestors.ts';
 import { permitUndo } from '../undo/permit-undo.ts';
 import { rebaseSteps } from '../undo/rebase.ts';
-import { executePlan, type SparedPaths } from '../writer/execute-plan.ts';
 
 /** Kinds of jobs that move nothing. */
 const ADDING: readonly JobKind[] = ['copy', 'import', 'restore'];

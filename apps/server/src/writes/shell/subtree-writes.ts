@@ -7,7 +7,7 @@ import { apiError, FaultError } from '../../base/faults.ts';
 import { idOf } from '../../base/principal.ts';
 import { countOf } from '../jobs/job-counts.ts';
 import type { JobBodies } from '../jobs/job-spec.ts';
-import { checkDeleteIntent } from '../planners/delete-plan.ts';
+import { checkDeleteIntent } from '../operations/delete-plan.ts';
 import { selectedView } from '../plans/selected-plan.ts';
 import { ConfirmationRequiredError, confirmFinal, type LineContext } from './line-context.ts';
 import { stepsLeftByZkCli } from './refused-deletes.ts';

@@ -6,7 +6,7 @@ import { JOBS_KEPT, type JobResult, LEFT_OUT_FILE, UPLOAD_TYPE, type UploadResul
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { exportTree } from '../../../src/main/transfer/export-tree.ts';
 import type { ImportOptions } from '../../../src/main/transfer/import-tree.ts';
-import { ZipWriter } from '../../../src/writes/read-only/zip-writer.ts';
+import { ZipWriter } from '../../../src/read-jobs/export/zip-writer.ts';
 import { convertUpload } from '../../../src/writes/transfer/upload-file.ts';
 import { declared, line, TestSettings } from '../../auth/access/team.ts';
 import { startTeamPage, type TeamPage } from '../../auth/access/team-page.ts';

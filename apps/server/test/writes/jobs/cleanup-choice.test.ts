@@ -10,7 +10,7 @@ import { nodeKind } from '../../../src/tree/node-kind.ts';
 import type { TreeReader } from '../../../src/tree/tree-reader.ts';
 import type { Job } from '../../../src/writes/jobs/job.ts';
 import type { JobContext } from '../../../src/writes/jobs/job-context.ts';
-import { chooseCleanup } from '../../../src/writes/planners/cleanup-choice.ts';
+import { chooseCleanup } from '../../../src/writes/operations/cleanup-choice.ts';
 import { readerOf } from '../../features/applications/recorded-reader.ts';
 
 const NOW_MS = 400 * DAY_MS;

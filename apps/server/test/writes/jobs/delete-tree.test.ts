@@ -2,7 +2,7 @@ import { ZooKeeper } from '@vivarium/client';
 import type { Fault, UndoResult, UndoView } from '@vivarium/contract';
 import { OpCode } from '@vivarium/jute';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { WRITES_AT_ONCE } from '../../../src/writes/writer/job-writes.ts';
+import { WRITES_AT_ONCE } from '../../../src/writes/execution/job-writes.ts';
 import { Asker, countOf } from '../../asker.ts';
 import { startTestDashboard, type TestDashboard } from '../../dashboard.ts';
 import { beforeNth, type OnRequest } from '../../slow-link.ts';

@@ -6,7 +6,7 @@ import { type Fault, type JobView, UPLOAD_TYPE, type UploadResult } from '@vivar
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { readSource } from '../../../src/main/transfer/read-source.ts';
 import { unpackExport } from '../../../src/main/transfer/unpack-export.ts';
-import { ZipWriter } from '../../../src/writes/read-only/zip-writer.ts';
+import { ZipWriter } from '../../../src/read-jobs/export/zip-writer.ts';
 import { convertUpload } from '../../../src/writes/transfer/upload-file.ts';
 import { type Asker, countOf } from '../../asker.ts';
 import { declared, line, signedIn, TestSettings } from '../../auth/access/team.ts';

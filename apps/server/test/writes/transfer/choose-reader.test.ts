@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { checkPrunable } from '../../../src/writes/planners/prunable-upload.ts';
+import { checkPrunable } from '../../../src/writes/operations/prunable-upload.ts';
 import type { UploadChoice } from '../../../src/writes/transfer/parsed-node.ts';
 import { read, refusal } from './read-upload.ts';
 

@@ -2,10 +2,10 @@ import { ChevronDown, Pause, Play } from 'lucide-react';
 import { demo, presentDemoOf, usePauseDemo, usePresentDemo } from '../../shared/demo/demo-store.ts';
 import { useDemoTexts } from '../../shared/demo/en.ts';
 import { useStore } from '../../shared/store.ts';
-import { Button, IconButton } from '../../shared/ui/button.tsx';
-import { LazyBoundary } from '../../shared/ui/lazy-boundary.tsx';
-import { lazyComponent } from '../../shared/ui/lazy-component.tsx';
-import { Popup, usePopup } from '../../shared/ui/popup.tsx';
+import { Button, IconButton } from '../../shared/ui/controls/button.tsx';
+import { LazyBoundary } from '../../shared/ui/loading/lazy-boundary.tsx';
+import { lazyComponent } from '../../shared/ui/loading/lazy-component.tsx';
+import { Popup, usePopup } from '../../shared/ui/overlays/popup.tsx';
 
 const DemoMenu = lazyComponent(async () => (await import('./demo-menu.tsx')).DemoMenu);
 

@@ -6,11 +6,11 @@ import { useRemoveDemo, useStartDemo, useSwitchDemo } from '../../shared/demo/de
 import { type DemoTranslate, useDemoTexts } from '../../shared/demo/en.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { escapeInvisible } from '../../shared/path.ts';
-import { Button } from '../../shared/ui/button.tsx';
-import { Dialog, DialogActions, dialogCss } from '../../shared/ui/dialog.tsx';
-import { IntentButton } from '../../shared/ui/intent-button.tsx';
-import { showToast } from '../../shared/ui/toast.ts';
-import { ZnodeLink } from '../../shared/ui/znode-link.tsx';
+import { Button } from '../../shared/ui/controls/button.tsx';
+import { IntentButton } from '../../shared/ui/controls/intent-button.tsx';
+import { ZnodeLink } from '../../shared/ui/links/znode-link.tsx';
+import { Dialog, DialogActions, dialogCss } from '../../shared/ui/overlays/dialog.tsx';
+import { showToast } from '../../shared/ui/overlays/toast.ts';
 import css from './demo-menu.module.css';
 
 export interface DemoMenuProps {

@@ -1,7 +1,7 @@
 import { FileWarning } from 'lucide-react';
 import { formatTimestamp } from '../../shared/i18n/format.ts';
 import { useStream } from '../../shared/stores/stream-store.ts';
-import { ListBanner } from '../../shared/ui/list-banner.tsx';
+import { ListBanner } from '../../shared/ui/notes/list-banner.tsx';
 import { useFileProblemTexts } from './en.ts';
 
 /** Banner that lists the stored files which could not be read whole. */

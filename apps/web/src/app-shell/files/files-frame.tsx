@@ -4,7 +4,7 @@ import { ChevronDown, FolderOpen, Lock } from 'lucide-react';
 import { useLayoutEffect } from 'react';
 import { openedCopyQuery } from '../../shared/api/opened-copy.ts';
 import { currentEnsemble } from '../../shared/http/address.ts';
-import { Menu } from '../../shared/ui/menu.tsx';
+import { Menu } from '../../shared/ui/overlays/menu.tsx';
 import { JobsButton } from '../jobs/jobs-button.tsx';
 import { LinkBanner } from '../link-banner.tsx';
 import { usePageKeys } from '../page-keys.ts';

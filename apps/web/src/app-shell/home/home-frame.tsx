@@ -1,6 +1,6 @@
 import { Outlet } from '@tanstack/react-router';
 import { useEnsembles } from '../../shared/ensembles/use-ensembles.ts';
-import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
+import { useIsPhone } from '../../shared/ui/layout/use-is-phone.ts';
 import { Shell } from '../shell.tsx';
 import { useStatusFavicon } from '../status-indicators.tsx';
 import { Switcher } from '../switcher/switcher.tsx';

@@ -4,8 +4,8 @@ import { lastOpened } from '../../shared/ensembles/last-opened.ts';
 import { useEnsembles } from '../../shared/ensembles/use-ensembles.ts';
 import { pageAddress } from '../../shared/http/address.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { StatusIcon } from '../../shared/ui/status.tsx';
-import { useIsNarrow } from '../../shared/ui/use-is-phone.ts';
+import { useIsNarrow } from '../../shared/ui/layout/use-is-phone.ts';
+import { StatusIcon } from '../../shared/ui/notes/status.tsx';
 import css from '../rail.module.css';
 import { HomePages } from './home-pages.tsx';
 

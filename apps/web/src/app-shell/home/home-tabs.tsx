@@ -1,7 +1,7 @@
 import { Settings as SettingsIcon } from 'lucide-react';
 import { useState } from 'react';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { Dialog, DialogActions } from '../../shared/ui/dialog.tsx';
+import { Dialog, DialogActions } from '../../shared/ui/overlays/dialog.tsx';
 import moreCss from '../phone/more-pages.module.css';
 import css from '../phone/phone-tabs.module.css';
 import { Preferences } from '../preferences.tsx';

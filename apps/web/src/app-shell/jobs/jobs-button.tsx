@@ -1,10 +1,10 @@
 import { ListChecks } from 'lucide-react';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { useStream } from '../../shared/stores/stream-store.ts';
-import { Button } from '../../shared/ui/button.tsx';
-import { LazyBoundary } from '../../shared/ui/lazy-boundary.tsx';
-import { lazyComponent } from '../../shared/ui/lazy-component.tsx';
-import { Popup, usePopup } from '../../shared/ui/popup.tsx';
+import { Button } from '../../shared/ui/controls/button.tsx';
+import { LazyBoundary } from '../../shared/ui/loading/lazy-boundary.tsx';
+import { lazyComponent } from '../../shared/ui/loading/lazy-component.tsx';
+import { Popup, usePopup } from '../../shared/ui/overlays/popup.tsx';
 import css from './jobs-button.module.css';
 
 const JobsMenu = lazyComponent(async () => (await import('./jobs-menu.tsx')).JobsMenu);

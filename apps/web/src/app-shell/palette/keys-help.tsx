@@ -1,8 +1,8 @@
 import { Fragment } from 'react';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { Dialog, DialogActions } from '../../shared/ui/dialog.tsx';
-import { Checkbox } from '../../shared/ui/field.tsx';
-import { chooseLetterKeys, useLetterKeys } from '../../shared/ui/letter-keys.ts';
+import { Checkbox } from '../../shared/ui/controls/field.tsx';
+import { chooseLetterKeys, useLetterKeys } from '../../shared/ui/keyboard/letter-keys.ts';
+import { Dialog, DialogActions } from '../../shared/ui/overlays/dialog.tsx';
 import { PAGES } from '../pages.ts';
 import { usePaletteTexts } from './en.ts';
 import css from './palette.module.css';

@@ -5,7 +5,7 @@ import { pastedPath, resolvePath } from '../../pages/tree/workbench/pasted-path.
 import { fetchChildren, nodeExists } from '../../shared/api/tree.ts';
 import { currentEnsemble } from '../../shared/http/address.ts';
 import { displayPath, joinPath, nameMatcher, nameOf, parentOf } from '../../shared/path.ts';
-import { focusAfter } from '../../shared/ui/navigation-focus.ts';
+import { focusAfter } from '../../shared/ui/keyboard/navigation-focus.ts';
 import type { PaletteCommand } from './commands.ts';
 
 const SHOWN_MAX = 50;

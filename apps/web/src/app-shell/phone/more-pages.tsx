@@ -1,7 +1,7 @@
 import type { MouseEvent } from 'react';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { sourceHas } from '../../shared/source.ts';
-import { Dialog, DialogActions } from '../../shared/ui/dialog.tsx';
+import { Dialog, DialogActions } from '../../shared/ui/overlays/dialog.tsx';
 import { DemoButton } from '../demo/demo-button.tsx';
 import { HomePages } from '../home/home-pages.tsx';
 import { PageGroups } from '../page-groups.tsx';

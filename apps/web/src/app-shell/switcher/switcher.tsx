@@ -7,10 +7,10 @@ import { currentEnsemble, isHome } from '../../shared/http/address.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { useStream } from '../../shared/stores/stream-store.ts';
 import { useEnsembleLabel } from '../../shared/stores/use-ensemble-label.ts';
-import { Button } from '../../shared/ui/button.tsx';
-import { LazyBoundary } from '../../shared/ui/lazy-boundary.tsx';
-import { lazyComponent } from '../../shared/ui/lazy-component.tsx';
-import { Popup, usePopup } from '../../shared/ui/popup.tsx';
+import { Button } from '../../shared/ui/controls/button.tsx';
+import { LazyBoundary } from '../../shared/ui/loading/lazy-boundary.tsx';
+import { lazyComponent } from '../../shared/ui/loading/lazy-component.tsx';
+import { Popup, usePopup } from '../../shared/ui/overlays/popup.tsx';
 import css from './switcher.module.css';
 
 const SwitcherList = lazyComponent(async () => (await import('./switcher-list.tsx')).SwitcherList);

@@ -9,7 +9,7 @@ import { pollCommands } from '../../shared/i18n/poll-commands.ts';
 import { useClockValue } from '../../shared/stores/clock.ts';
 import { useIsKeeper } from '../../shared/stores/keeper.ts';
 import { streamStore, treeAsOfMs, useStream } from '../../shared/stores/stream-store.ts';
-import { useSize } from '../../shared/ui/use-size.ts';
+import { useSize } from '../../shared/ui/layout/use-size.ts';
 import css from './timeline-bar.module.css';
 import { TimelineField } from './timeline-field.tsx';
 import {

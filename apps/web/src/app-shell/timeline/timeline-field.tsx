@@ -4,7 +4,7 @@ import { type KeyboardEvent, type PointerEvent, type ReactNode, type Ref, useRef
 import { currentEnsemble } from '../../shared/http/address.ts';
 import { formatTime } from '../../shared/i18n/format.ts';
 import { type Translate, useTranslate } from '../../shared/i18n/language.ts';
-import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
+import { useIsPhone } from '../../shared/ui/layout/use-is-phone.ts';
 import { searchOfTime } from '../../shared/url/activity-search.ts';
 import css from './timeline-field.module.css';
 import { type Bars, barAt, barOf, barOfMoment, barsWithin, type Pick, pickOf } from './timeline-pick.ts';

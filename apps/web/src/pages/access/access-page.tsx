@@ -1,11 +1,11 @@
 import { useQuery } from '@tanstack/react-query';
 import { useNavigate, useSearch } from '@tanstack/react-router';
 import { accessQuery } from '../../shared/api/access.ts';
-import { EmptyState } from '../../shared/ui/empty-state.tsx';
-import { ErrorNote } from '../../shared/ui/fault-note.tsx';
-import { Heading } from '../../shared/ui/page-heading.tsx';
-import { usePageTitle } from '../../shared/ui/page-title.ts';
-import { Pane, Panes } from '../../shared/ui/pane.tsx';
+import { EmptyState } from '../../shared/ui/layout/empty-state.tsx';
+import { Heading } from '../../shared/ui/layout/page-heading.tsx';
+import { usePageTitle } from '../../shared/ui/layout/page-title.ts';
+import { Pane, Panes } from '../../shared/ui/layout/pane.tsx';
+import { ErrorNote } from '../../shared/ui/notes/fault-note.tsx';
 import { type AccessSearch, validateAccessSearch } from '../../shared/url/access-search.ts';
 import css from './access.module.css';
 import { AnswerHeading, AnswerPane } from './answer-pane.tsx';

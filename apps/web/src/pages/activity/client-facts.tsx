@@ -4,7 +4,7 @@ import { clientName, sessionIdOf } from '../../shared/activity/entry-line.ts';
 import { useFeedLineTexts } from '../../shared/activity/feed/feed-line.ts';
 import { currentEnsemble } from '../../shared/http/address.ts';
 import { sourceHas } from '../../shared/source.ts';
-import { Fact } from '../../shared/ui/facts.tsx';
+import { Fact } from '../../shared/ui/layout/facts.tsx';
 
 /** The address and the session id of a client. With `isLast`, it is the last of several. */
 export function ClientFacts({

@@ -8,11 +8,11 @@ import { exportAuditMutation } from '../../shared/api/audit.ts';
 import { useSubmit } from '../../shared/api/use-submit.ts';
 import { useFaultText } from '../../shared/i18n/language.ts';
 import { sourceHas } from '../../shared/source.ts';
-import { IconButton } from '../../shared/ui/button.tsx';
-import { copyText } from '../../shared/ui/copy.ts';
-import { Menu, type MenuItem } from '../../shared/ui/menu.tsx';
-import { saveText } from '../../shared/ui/save-file.ts';
-import { showToast } from '../../shared/ui/toast.ts';
+import { IconButton } from '../../shared/ui/controls/button.tsx';
+import { copyText } from '../../shared/ui/output/copy.ts';
+import { saveText } from '../../shared/ui/output/save-file.ts';
+import { Menu, type MenuItem } from '../../shared/ui/overlays/menu.tsx';
+import { showToast } from '../../shared/ui/overlays/toast.ts';
 import type { ActivitySearch } from '../../shared/url/activity-search.ts';
 import { useFeedText } from './use-feed-text.ts';
 

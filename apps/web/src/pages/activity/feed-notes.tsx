@@ -11,8 +11,8 @@ import { useJobTexts } from '../../shared/jobs/en.ts';
 import { sourceHas } from '../../shared/source.ts';
 import { useIsKeeper } from '../../shared/stores/keeper.ts';
 import { useStream } from '../../shared/stores/stream-store.ts';
-import { Button } from '../../shared/ui/button.tsx';
-import { VisibilityLink } from '../../shared/ui/visibility-link.tsx';
+import { Button } from '../../shared/ui/controls/button.tsx';
+import { VisibilityLink } from '../../shared/ui/links/visibility-link.tsx';
 import type { ActivitySearch } from '../../shared/url/activity-search.ts';
 import { type FeedAddress, NOTHING_OPEN } from './feed-address.ts';
 

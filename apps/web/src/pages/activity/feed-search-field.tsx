@@ -5,8 +5,8 @@ import { useFeedTexts } from '../../shared/activity/feed/en.ts';
 import { sessionAliasMutation } from '../../shared/api/activity.ts';
 import { useSubmit } from '../../shared/api/use-submit.ts';
 import { useFaultText } from '../../shared/i18n/language.ts';
-import { SearchField } from '../../shared/ui/field.tsx';
-import { getTypingDelay } from '../../shared/ui/typing-delay.ts';
+import { SearchField } from '../../shared/ui/controls/field.tsx';
+import { getTypingDelay } from '../../shared/ui/keyboard/typing-delay.ts';
 import type { ActivitySearch } from '../../shared/url/activity-search.ts';
 import { type FeedAddress, NOTHING_OPEN } from './feed-address.ts';
 

@@ -7,7 +7,7 @@ import { useFeedLineTexts } from '../../shared/activity/feed/feed-line.ts';
 import { foldQuery, writesQuery } from '../../shared/api/activity.ts';
 import { formatCount, formatTime } from '../../shared/i18n/format.ts';
 import { displayPath } from '../../shared/path.ts';
-import { Button } from '../../shared/ui/button.tsx';
+import { Button } from '../../shared/ui/controls/button.tsx';
 import { useTableTexts } from '../../shared/ui/table/en.ts';
 import { Table } from '../../shared/ui/table/table.tsx';
 import { useExpandedRows } from './use-expanded-rows.tsx';

@@ -3,7 +3,7 @@ import { History } from 'lucide-react';
 import { useFeedTexts } from '../../shared/activity/feed/en.ts';
 import { currentEnsemble } from '../../shared/http/address.ts';
 import { formatTime } from '../../shared/i18n/format.ts';
-import { buttonClass } from '../../shared/ui/button.tsx';
+import { buttonClass } from '../../shared/ui/controls/button.tsx';
 import type { PastTree } from './tree-before.ts';
 
 export function PastTreeLink({ tree }: { readonly tree: PastTree | null }) {

@@ -7,10 +7,10 @@ import { liveRangeOf, rangeOf } from '../../shared/activity/feed/time-range.ts';
 import { formatInputTime, formatShortStamp } from '../../shared/i18n/format.ts';
 import { useLoggedSpan } from '../../shared/past/use-logged-span.ts';
 import { sourceHas } from '../../shared/source.ts';
-import { Button } from '../../shared/ui/button.tsx';
-import { Field } from '../../shared/ui/field.tsx';
-import { Form } from '../../shared/ui/form.tsx';
-import { Popup, usePopup } from '../../shared/ui/popup.tsx';
+import { Button } from '../../shared/ui/controls/button.tsx';
+import { Field } from '../../shared/ui/controls/field.tsx';
+import { Form } from '../../shared/ui/controls/form.tsx';
+import { Popup, usePopup } from '../../shared/ui/overlays/popup.tsx';
 import { type ActivitySearch, LIVE_RANGES } from '../../shared/url/activity-search.ts';
 import { type FeedAddress, NOTHING_OPEN } from './feed-address.ts';
 

@@ -6,8 +6,8 @@ import type { FeedTranslate } from '../../shared/activity/feed/en.ts';
 import { endedText, useFeedLineTexts } from '../../shared/activity/feed/feed-line.ts';
 import { mentionsZooKeeper } from '../../shared/activity/mentions-zookeeper.ts';
 import { formatCount, formatTimestamp } from '../../shared/i18n/format.ts';
-import { Fact, Facts } from '../../shared/ui/facts.tsx';
-import { PathLink } from '../../shared/ui/links.tsx';
+import { Fact, Facts } from '../../shared/ui/layout/facts.tsx';
+import { PathLink } from '../../shared/ui/links/links.tsx';
 import { ClientFacts } from './client-facts.tsx';
 
 export function sessionEndTitle(entry: SessionEndEntry, t: FeedTranslate): string {

@@ -4,8 +4,8 @@ import { useChangesTexts } from '../../shared/activity/feed/audit/en.ts';
 import { useFeedTexts } from '../../shared/activity/feed/en.ts';
 import { writtenTextsQuery } from '../../shared/api/history.ts';
 import { escapeInvisible } from '../../shared/path.ts';
-import { dialogCss } from '../../shared/ui/dialog.tsx';
-import { Diff } from '../../shared/ui/diff.tsx';
+import { dialogCss } from '../../shared/ui/overlays/dialog.tsx';
+import { Diff } from '../../shared/ui/text/diff.tsx';
 import css from './details.module.css';
 
 /** Shows the data of a znode before and after a write, from the history. */

@@ -4,10 +4,10 @@ import { FindingLevelLabel, useLocalText } from '../../shared/health/finding-par
 import { currentEnsemble } from '../../shared/http/address.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { escapeInvisible } from '../../shared/path.ts';
-import { EmptyState } from '../../shared/ui/empty-state.tsx';
-import { ErrorNote } from '../../shared/ui/fault-note.tsx';
-import { Pane } from '../../shared/ui/pane.tsx';
-import { Status } from '../../shared/ui/status.tsx';
+import { EmptyState } from '../../shared/ui/layout/empty-state.tsx';
+import { Pane } from '../../shared/ui/layout/pane.tsx';
+import { ErrorNote } from '../../shared/ui/notes/fault-note.tsx';
+import { Status } from '../../shared/ui/notes/status.tsx';
 import { Table } from '../../shared/ui/table/table.tsx';
 import { usePastMoment } from '../../shared/url/past-moment.ts';
 import css from './applications.module.css';

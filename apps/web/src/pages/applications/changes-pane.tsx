@@ -8,7 +8,7 @@ import { useLocalText } from '../../shared/health/finding-parts.tsx';
 import { currentEnsemble } from '../../shared/http/address.ts';
 import { formatTimestamp } from '../../shared/i18n/format.ts';
 import { streamStore } from '../../shared/stores/stream-store.ts';
-import { Pane } from '../../shared/ui/pane.tsx';
+import { Pane } from '../../shared/ui/layout/pane.tsx';
 import { Table } from '../../shared/ui/table/table.tsx';
 import css from './applications.module.css';
 import { useTimeText } from './cells.tsx';

@@ -15,10 +15,10 @@ import { spanText } from '../../shared/i18n/span-text.ts';
 import { escapeInvisible } from '../../shared/path.ts';
 import { useRightDisabledReason } from '../../shared/stores/disabled-reason.ts';
 import { useSessionId } from '../../shared/stores/session-ids.ts';
-import { Button } from '../../shared/ui/button.tsx';
-import { SessionName } from '../../shared/ui/links.tsx';
+import { Button } from '../../shared/ui/controls/button.tsx';
+import { SessionName } from '../../shared/ui/links/links.tsx';
+import { showDoneToast, showToast } from '../../shared/ui/overlays/toast.ts';
 import { type Column, UnknownValue } from '../../shared/ui/table/table.tsx';
-import { showDoneToast, showToast } from '../../shared/ui/toast.ts';
 import { usePastMoment } from '../../shared/url/past-moment.ts';
 import css from './applications.module.css';
 import {

@@ -2,7 +2,7 @@ import { Navigate, useSearch } from '@tanstack/react-router';
 import { currentEnsemble } from '../../shared/http/address.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { escapeInvisible } from '../../shared/path.ts';
-import { usePageTitle } from '../../shared/ui/page-title.ts';
+import { usePageTitle } from '../../shared/ui/layout/page-title.ts';
 import { useApplicationsTexts } from './en.ts';
 import { ApplicationLoading, ApplicationNotFound, GuardedRedirect } from './placeholders.tsx';
 import { useSortedApplications } from './use-sorted-applications.ts';

@@ -1,9 +1,9 @@
 import { useLocation } from '@tanstack/react-router';
 import type { ReactNode } from 'react';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { ErrorNote } from '../../shared/ui/fault-note.tsx';
-import { Heading } from '../../shared/ui/page-heading.tsx';
-import { Panes } from '../../shared/ui/pane.tsx';
+import { Heading } from '../../shared/ui/layout/page-heading.tsx';
+import { Panes } from '../../shared/ui/layout/pane.tsx';
+import { ErrorNote } from '../../shared/ui/notes/fault-note.tsx';
 import { useApplicationsTexts } from './en.ts';
 
 /** Stands in for an application until it has been read, or says why it cannot be read. */

@@ -5,10 +5,10 @@ import { useState } from 'react';
 import { momentQuery } from '../../shared/api/past.ts';
 import { currentEnsemble } from '../../shared/http/address.ts';
 import { formatInputTime, formatShortStamp } from '../../shared/i18n/format.ts';
-import { Button } from '../../shared/ui/button.tsx';
-import { Dialog, DialogActions, dialogCss } from '../../shared/ui/dialog.tsx';
-import { Field } from '../../shared/ui/field.tsx';
-import { Form } from '../../shared/ui/form.tsx';
+import { Button } from '../../shared/ui/controls/button.tsx';
+import { Field } from '../../shared/ui/controls/field.tsx';
+import { Form } from '../../shared/ui/controls/form.tsx';
+import { Dialog, DialogActions, dialogCss } from '../../shared/ui/overlays/dialog.tsx';
 import { useBackupTexts } from './en.ts';
 
 /** Offers the moments between the backups, if the tap has recorded any. */

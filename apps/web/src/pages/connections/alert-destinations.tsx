@@ -6,9 +6,9 @@ import { useSubmit } from '../../shared/api/use-submit.ts';
 import { Copyable } from '../../shared/health/finding-parts.tsx';
 import { useFaultText } from '../../shared/i18n/language.ts';
 import { useRightDisabledReason } from '../../shared/stores/disabled-reason.ts';
-import { Button } from '../../shared/ui/button.tsx';
-import { Pane } from '../../shared/ui/pane.tsx';
-import { StatusIcon } from '../../shared/ui/status.tsx';
+import { Button } from '../../shared/ui/controls/button.tsx';
+import { Pane } from '../../shared/ui/layout/pane.tsx';
+import { StatusIcon } from '../../shared/ui/notes/status.tsx';
 import { Table } from '../../shared/ui/table/table.tsx';
 
 const EXAMPLE = 'alerts:\n  to:\n    - webhook: https://example.com/hook';

@@ -3,8 +3,8 @@ import { alertSentence } from '../../shared/alerts/alert-sentence.ts';
 import { deliveryCauseText } from '../../shared/alerts/delivery-cause.ts';
 import { useAlertTexts } from '../../shared/alerts/en.ts';
 import { formatTimestamp } from '../../shared/i18n/format.ts';
-import { Pane } from '../../shared/ui/pane.tsx';
-import { StatusIcon } from '../../shared/ui/status.tsx';
+import { Pane } from '../../shared/ui/layout/pane.tsx';
+import { StatusIcon } from '../../shared/ui/notes/status.tsx';
 import { Table } from '../../shared/ui/table/table.tsx';
 
 const SHOWN = 10;

@@ -8,11 +8,11 @@ import { useMuteTexts } from '../../shared/health/mute-en.ts';
 import { formatShortStamp } from '../../shared/i18n/format.ts';
 import { escapeInvisible } from '../../shared/path.ts';
 import { useRightDisabledReason } from '../../shared/stores/disabled-reason.ts';
-import { Button } from '../../shared/ui/button.tsx';
-import { FaultNote } from '../../shared/ui/fault-note.tsx';
-import { Pane } from '../../shared/ui/pane.tsx';
+import { Button } from '../../shared/ui/controls/button.tsx';
+import { Pane } from '../../shared/ui/layout/pane.tsx';
+import { FaultNote } from '../../shared/ui/notes/fault-note.tsx';
+import { showDoneToast } from '../../shared/ui/overlays/toast.ts';
 import { Table } from '../../shared/ui/table/table.tsx';
-import { showDoneToast } from '../../shared/ui/toast.ts';
 
 const UNITS_SHOWN = 3;
 

@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { alertsQuery } from '../../shared/api/alerts.ts';
-import { ErrorNote } from '../../shared/ui/fault-note.tsx';
+import { ErrorNote } from '../../shared/ui/notes/fault-note.tsx';
 import { Destinations } from './alert-destinations.tsx';
 import { Messages } from './alert-messages.tsx';
 import { Suppressions } from './alert-suppressions.tsx';

@@ -6,7 +6,7 @@ import { whyNotOn } from '../../shared/connection/why-not-on.ts';
 import { useExplainReason, useTranslate } from '../../shared/i18n/language.ts';
 import { useMemberName } from '../../shared/stores/member-names.ts';
 import { useStream } from '../../shared/stores/stream-store.ts';
-import { Status, StatusIcon } from '../../shared/ui/status.tsx';
+import { Status, StatusIcon } from '../../shared/ui/notes/status.tsx';
 import { Table } from '../../shared/ui/table/table.tsx';
 
 const levelOf = (state: DataSourceView['state']) =>

@@ -8,12 +8,12 @@ import { useEnsembles } from '../../shared/ensembles/use-ensembles.ts';
 import { pageAddress } from '../../shared/http/address.ts';
 import { useRightDisabledReason } from '../../shared/stores/disabled-reason.ts';
 import { type StreamState, useStream } from '../../shared/stores/stream-store.ts';
-import { Button } from '../../shared/ui/button.tsx';
-import { copyText } from '../../shared/ui/copy.ts';
-import { FaultNote } from '../../shared/ui/fault-note.tsx';
-import { Field } from '../../shared/ui/field.tsx';
-import { Form } from '../../shared/ui/form.tsx';
-import { Pane } from '../../shared/ui/pane.tsx';
+import { Button } from '../../shared/ui/controls/button.tsx';
+import { Field } from '../../shared/ui/controls/field.tsx';
+import { Form } from '../../shared/ui/controls/form.tsx';
+import { Pane } from '../../shared/ui/layout/pane.tsx';
+import { FaultNote } from '../../shared/ui/notes/fault-note.tsx';
+import { copyText } from '../../shared/ui/output/copy.ts';
 import css from './connections.module.css';
 import { ensembleYaml } from './ensemble-yaml.ts';
 

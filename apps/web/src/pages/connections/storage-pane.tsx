@@ -3,9 +3,9 @@ import { storageQuery } from '../../shared/api/connection.ts';
 import { useConnectionTexts } from '../../shared/connection/en.ts';
 import { formatBytes } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { Fact, Facts } from '../../shared/ui/facts.tsx';
-import { ErrorNote } from '../../shared/ui/fault-note.tsx';
-import { Pane } from '../../shared/ui/pane.tsx';
+import { Fact, Facts } from '../../shared/ui/layout/facts.tsx';
+import { Pane } from '../../shared/ui/layout/pane.tsx';
+import { ErrorNote } from '../../shared/ui/notes/fault-note.tsx';
 import css from './connections.module.css';
 
 const PARTS = ['members', 'history', 'records', 'audit', 'log'] as const;

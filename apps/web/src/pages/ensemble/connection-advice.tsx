@@ -5,9 +5,9 @@ import { useSubmit } from '../../shared/api/use-submit.ts';
 import { EditConnectionLink } from '../../shared/connection/edit-link.tsx';
 import { useExplainReason, useTranslate } from '../../shared/i18n/language.ts';
 import { useRightDisabledReason } from '../../shared/stores/disabled-reason.ts';
-import { Button } from '../../shared/ui/button.tsx';
-import { FaultNote } from '../../shared/ui/fault-note.tsx';
-import { Field } from '../../shared/ui/field.tsx';
+import { Button } from '../../shared/ui/controls/button.tsx';
+import { Field } from '../../shared/ui/controls/field.tsx';
+import { FaultNote } from '../../shared/ui/notes/fault-note.tsx';
 import { useEnsembleTexts } from './en.ts';
 import css from './ensemble.module.css';
 

@@ -14,10 +14,10 @@ import { useServingSentence } from '../../shared/member/use-serving-sentence.ts'
 import { isMinority, verdictSentence } from '../../shared/member/verdict.ts';
 import { hasCapability } from '../../shared/stores/capabilities.ts';
 import { useStream } from '../../shared/stores/stream-store.ts';
-import { Button } from '../../shared/ui/button.tsx';
-import { copyText } from '../../shared/ui/copy.ts';
-import { Menu } from '../../shared/ui/menu.tsx';
-import { Heading } from '../../shared/ui/page-heading.tsx';
+import { Button } from '../../shared/ui/controls/button.tsx';
+import { Heading } from '../../shared/ui/layout/page-heading.tsx';
+import { copyText } from '../../shared/ui/output/copy.ts';
+import { Menu } from '../../shared/ui/overlays/menu.tsx';
 import { type EnsembleSearch, MEMBER_CHANGES } from '../../shared/url/page-search.ts';
 import { EMPTY_FORM } from './change/change-panes.tsx';
 import { useMembersTexts } from './change/en.ts';

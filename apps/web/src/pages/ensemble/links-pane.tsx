@@ -5,9 +5,9 @@ import { useControlTexts } from '../../shared/control/en.ts';
 import { useControl } from '../../shared/control/use-control.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { nameOfMember, pairsOf } from '../../shared/member/appearance.ts';
-import { Button } from '../../shared/ui/button.tsx';
-import { FaultNote } from '../../shared/ui/fault-note.tsx';
-import { Pane } from '../../shared/ui/pane.tsx';
+import { Button } from '../../shared/ui/controls/button.tsx';
+import { Pane } from '../../shared/ui/layout/pane.tsx';
+import { FaultNote } from '../../shared/ui/notes/fault-note.tsx';
 
 /** Has a button for each network link between embedded members, which cuts or heals it. */
 export function LinksPane({ ensemble }: { readonly ensemble: EnsembleView }) {

@@ -5,7 +5,7 @@ import { useProblems } from '../../shared/health/findings.ts';
 import { currentEnsemble } from '../../shared/http/address.ts';
 import { useExplainReason } from '../../shared/i18n/language.ts';
 import { useShortenNames } from '../../shared/stores/member-names.ts';
-import { StatusIcon } from '../../shared/ui/status.tsx';
+import { StatusIcon } from '../../shared/ui/notes/status.tsx';
 import { useEnsembleTexts } from './en.ts';
 import css from './ensemble.module.css';
 import { isAboutServerLists, memberProblems, reasonSentences } from './reason-sentences.ts';

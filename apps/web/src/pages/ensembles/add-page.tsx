@@ -1,10 +1,10 @@
 import { useSearch } from '@tanstack/react-router';
 import { useSavedConnections } from '../../shared/connection/use-saved.ts';
 import { useEnsembles } from '../../shared/ensembles/use-ensembles.ts';
-import { ErrorNote } from '../../shared/ui/fault-note.tsx';
-import { Heading } from '../../shared/ui/page-heading.tsx';
-import { usePageTitle } from '../../shared/ui/page-title.ts';
-import { Panes } from '../../shared/ui/pane.tsx';
+import { Heading } from '../../shared/ui/layout/page-heading.tsx';
+import { usePageTitle } from '../../shared/ui/layout/page-title.ts';
+import { Panes } from '../../shared/ui/layout/pane.tsx';
+import { ErrorNote } from '../../shared/ui/notes/fault-note.tsx';
 import { useAddTexts } from './add-en.ts';
 import css from './add-page.module.css';
 import { AddedList } from './added-list.tsx';

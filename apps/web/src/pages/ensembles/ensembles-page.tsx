@@ -7,12 +7,12 @@ import { needsAttention, useEnsembles, worstFirst } from '../../shared/ensembles
 import { GuardWarnings } from '../../shared/guard/guard-warnings.tsx';
 import { useLanguage } from '../../shared/i18n/language.ts';
 import { useNowMs } from '../../shared/stores/clock.ts';
-import { Button } from '../../shared/ui/button.tsx';
-import { EmptyState } from '../../shared/ui/empty-state.tsx';
-import { useListKeys } from '../../shared/ui/list-keys.ts';
-import { ManualLink } from '../../shared/ui/manual-link.tsx';
-import type { MenuItem } from '../../shared/ui/menu.tsx';
-import { Pane } from '../../shared/ui/pane.tsx';
+import { Button } from '../../shared/ui/controls/button.tsx';
+import { useListKeys } from '../../shared/ui/keyboard/list-keys.ts';
+import { EmptyState } from '../../shared/ui/layout/empty-state.tsx';
+import { Pane } from '../../shared/ui/layout/pane.tsx';
+import { ManualLink } from '../../shared/ui/links/manual-link.tsx';
+import type { MenuItem } from '../../shared/ui/overlays/menu.tsx';
 import { Table } from '../../shared/ui/table/table.tsx';
 import { AddedList } from './added-list.tsx';
 import { useListTexts } from './en.ts';

@@ -4,10 +4,10 @@ import { isLoginPending, kubeChoicesQuery } from '../../shared/api/ensembles.ts'
 import { LoginPrompt } from '../../shared/connection/login-prompt.tsx';
 import { TunnelProblem } from '../../shared/connection/problem-note.tsx';
 import { faultOf } from '../../shared/http/fault.ts';
-import { Button } from '../../shared/ui/button.tsx';
-import { FaultNote } from '../../shared/ui/fault-note.tsx';
-import { Select } from '../../shared/ui/field.tsx';
-import { useDebounced } from '../../shared/ui/use-debounced.ts';
+import { Button } from '../../shared/ui/controls/button.tsx';
+import { Select } from '../../shared/ui/controls/field.tsx';
+import { useDebounced } from '../../shared/ui/loading/use-debounced.ts';
+import { FaultNote } from '../../shared/ui/notes/fault-note.tsx';
 import { useAddTexts } from './add-en.ts';
 import css from './add-page.module.css';
 import type { ConnectionFields } from './connection-fields.ts';

@@ -3,8 +3,8 @@ import { formatRoughDuration } from '../../shared/ensembles/card-sentence.ts';
 import { useEnsemblesTexts } from '../../shared/ensembles/en.ts';
 import { needsAttention, worstFirst } from '../../shared/ensembles/use-ensembles.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { Heading } from '../../shared/ui/page-heading.tsx';
-import { usePageTitle } from '../../shared/ui/page-title.ts';
+import { Heading } from '../../shared/ui/layout/page-heading.tsx';
+import { usePageTitle } from '../../shared/ui/layout/page-title.ts';
 import { useListTexts } from './en.ts';
 
 /** A card is also `well` while its first checks run, or while the finding of a silent member is muted. */

@@ -1,5 +1,5 @@
 import type { EnsembleCard } from '@vivarium/contract';
-import { Glyph, type GlyphKind } from '../../shared/ui/glyph.tsx';
+import { Glyph, type GlyphKind } from '../../shared/ui/notes/glyph.tsx';
 import type { ListTranslate } from './en.ts';
 import css from './ensembles.module.css';
 

@@ -1,7 +1,7 @@
 import type { ComponentProps, ReactNode } from 'react';
 import { useSavedTexts } from '../../shared/connection/saved-en.ts';
-import { SegmentedControl } from '../../shared/ui/button.tsx';
-import { Checkbox, Field } from '../../shared/ui/field.tsx';
+import { SegmentedControl } from '../../shared/ui/controls/button.tsx';
+import { Checkbox, Field } from '../../shared/ui/controls/field.tsx';
 import { useAddTexts } from './add-en.ts';
 import css from './add-page.module.css';
 import type { ConnectionFields } from './connection-fields.ts';

@@ -1,8 +1,8 @@
 import type { LeftBackups } from '@vivarium/contract';
 import type { ReactNode } from 'react';
 import { escapeInvisible } from '../../shared/path.ts';
-import { Button } from '../../shared/ui/button.tsx';
-import { Dialog, DialogActions, dialogCss } from '../../shared/ui/dialog.tsx';
+import { Button } from '../../shared/ui/controls/button.tsx';
+import { Dialog, DialogActions, dialogCss } from '../../shared/ui/overlays/dialog.tsx';
 import { useAddTexts } from './add-en.ts';
 
 interface OtherTreeDialogProps {

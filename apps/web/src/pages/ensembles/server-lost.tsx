@@ -6,9 +6,9 @@ import { faultOf } from '../../shared/http/fault.ts';
 import { formatTime } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { useNowMs } from '../../shared/stores/clock.ts';
-import banner from '../../shared/ui/banner.module.css';
-import { Button } from '../../shared/ui/button.tsx';
-import { FaultNote } from '../../shared/ui/fault-note.tsx';
+import { Button } from '../../shared/ui/controls/button.tsx';
+import banner from '../../shared/ui/notes/banner.module.css';
+import { FaultNote } from '../../shared/ui/notes/fault-note.tsx';
 import { useListTexts } from './en.ts';
 
 /** Banner for a failed refresh: says when the list was last updated and when the next retry is. */

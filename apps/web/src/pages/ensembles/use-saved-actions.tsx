@@ -4,11 +4,11 @@ import { type ReactNode, useState } from 'react';
 import { removeEnsembleMutation, switchEnsembleMutation } from '../../shared/api/ensembles.ts';
 import { useSubmit } from '../../shared/api/use-submit.ts';
 import { useSavedTexts } from '../../shared/connection/saved-en.ts';
-import { Button } from '../../shared/ui/button.tsx';
-import { Dialog, DialogActions, dialogCss } from '../../shared/ui/dialog.tsx';
-import { FaultNote } from '../../shared/ui/fault-note.tsx';
-import type { MenuItem } from '../../shared/ui/menu.tsx';
-import { saveText } from '../../shared/ui/save-file.ts';
+import { Button } from '../../shared/ui/controls/button.tsx';
+import { FaultNote } from '../../shared/ui/notes/fault-note.tsx';
+import { saveText } from '../../shared/ui/output/save-file.ts';
+import { Dialog, DialogActions, dialogCss } from '../../shared/ui/overlays/dialog.tsx';
+import type { MenuItem } from '../../shared/ui/overlays/menu.tsx';
 import { useAddTexts } from './add-en.ts';
 
 interface SavedActions {

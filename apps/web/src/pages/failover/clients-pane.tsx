@@ -5,8 +5,8 @@ import type { ChangeRow } from '../../shared/activity/feed/audit/change-rows.ts'
 import { FeedTable } from '../../shared/activity/feed/feed-table.tsx';
 import { currentEnsemble } from '../../shared/http/address.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { Pane } from '../../shared/ui/pane.tsx';
-import { VisibilityLink } from '../../shared/ui/visibility-link.tsx';
+import { Pane } from '../../shared/ui/layout/pane.tsx';
+import { VisibilityLink } from '../../shared/ui/links/visibility-link.tsx';
 import { ActivityLink, activityRangeOf } from './activity-link.tsx';
 import { clientNotes, periodText } from './clients-text.ts';
 import { useFailoverTexts } from './en.ts';

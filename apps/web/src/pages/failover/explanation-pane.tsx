@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import { boundsText, outageText } from '../../shared/failover/outage-text.ts';
 import { formatTime } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { Pane } from '../../shared/ui/pane.tsx';
+import { Pane } from '../../shared/ui/layout/pane.tsx';
 import { useFailoverTexts } from './en.ts';
 import type { ElectionStep } from './explanation.ts';
 import css from './failover.module.css';

@@ -17,7 +17,7 @@ import { useServingSentence } from '../../shared/member/use-serving-sentence.ts'
 import { verdictSentence } from '../../shared/member/verdict.ts';
 import { useClockValue } from '../../shared/stores/clock.ts';
 import { useStream } from '../../shared/stores/stream-store.ts';
-import { Heading } from '../../shared/ui/page-heading.tsx';
+import { Heading } from '../../shared/ui/layout/page-heading.tsx';
 import { type FailoverTranslate, useFailoverTexts } from './en.ts';
 
 /** How long an election heads the live page after its end. */

@@ -3,7 +3,7 @@ import { memo, useEffect, useRef } from 'react';
 import { markGlyph, markSentence, namesOf } from '../../shared/failover/mark-sentence.ts';
 import { twoDigits } from '../../shared/i18n/format.ts';
 import { useExplainReason, useTranslate } from '../../shared/i18n/language.ts';
-import { Glyph } from '../../shared/ui/glyph.tsx';
+import { Glyph } from '../../shared/ui/notes/glyph.tsx';
 import { Table } from '../../shared/ui/table/table.tsx';
 import { useFailoverTexts } from './en.ts';
 import css from './failover.module.css';

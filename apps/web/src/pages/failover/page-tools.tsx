@@ -7,10 +7,10 @@ import { useTranslate } from '../../shared/i18n/language.ts';
 import { hasCapability } from '../../shared/stores/capabilities.ts';
 import { useRightDisabledReason } from '../../shared/stores/disabled-reason.ts';
 import { pauseMotion, useMotion } from '../../shared/stores/motion.ts';
-import { Button } from '../../shared/ui/button.tsx';
-import { Menu, type MenuItem } from '../../shared/ui/menu.tsx';
-import { saveText } from '../../shared/ui/save-file.ts';
-import { showToast } from '../../shared/ui/toast.ts';
+import { Button } from '../../shared/ui/controls/button.tsx';
+import { saveText } from '../../shared/ui/output/save-file.ts';
+import { Menu, type MenuItem } from '../../shared/ui/overlays/menu.tsx';
+import { showToast } from '../../shared/ui/overlays/toast.ts';
 import { useFailoverTexts } from './en.ts';
 import { RecordingError, readRecording, recordingName, recordingText } from './recording-file.ts';
 

@@ -4,7 +4,7 @@ import { startText } from '../../shared/failover/start-text.ts';
 import { formatTimestamp } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { useStream } from '../../shared/stores/stream-store.ts';
-import { Button, SegmentedControl } from '../../shared/ui/button.tsx';
+import { Button, SegmentedControl } from '../../shared/ui/controls/button.tsx';
 import { recentTime } from './election-list.tsx';
 import { type FailoverTranslate, useFailoverTexts } from './en.ts';
 import { timeOf } from './mark-list.tsx';

@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'react';
-import { isTyping } from '../../shared/ui/is-typing.ts';
+import { isTyping } from '../../shared/ui/keyboard/is-typing.ts';
 
 export interface PlayerActions {
   readonly toggle: () => void;

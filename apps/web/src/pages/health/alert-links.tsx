@@ -5,8 +5,8 @@ import { useAlertTexts } from '../../shared/alerts/en.ts';
 import { alertsQuery } from '../../shared/api/alerts.ts';
 import { currentEnsemble } from '../../shared/http/address.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { ErrorNote } from '../../shared/ui/fault-note.tsx';
-import { StatusIcon } from '../../shared/ui/status.tsx';
+import { ErrorNote } from '../../shared/ui/notes/fault-note.tsx';
+import { StatusIcon } from '../../shared/ui/notes/status.tsx';
 import { useHealthTexts } from './en.ts';
 
 /** Says whether alerts are firing, are suppressed or cannot be delivered and, with `hasSetup`, where they go. */

@@ -5,10 +5,10 @@ import { useSubmit } from '../../shared/api/use-submit.ts';
 import { useFindingTexts } from '../../shared/health/en.ts';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
 import { Fix } from '../../shared/health/fix-steps.tsx';
-import { Button } from '../../shared/ui/button.tsx';
-import { Dialog, DialogActions } from '../../shared/ui/dialog.tsx';
-import { FaultNote } from '../../shared/ui/fault-note.tsx';
-import { Form } from '../../shared/ui/form.tsx';
+import { Button } from '../../shared/ui/controls/button.tsx';
+import { Form } from '../../shared/ui/controls/form.tsx';
+import { FaultNote } from '../../shared/ui/notes/fault-note.tsx';
+import { Dialog, DialogActions } from '../../shared/ui/overlays/dialog.tsx';
 import { useHealthTexts } from './en.ts';
 import css from './health.module.css';
 

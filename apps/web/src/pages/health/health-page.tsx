@@ -1,8 +1,8 @@
 import { useChecks } from '../../shared/health/use-checks.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { ErrorNote } from '../../shared/ui/fault-note.tsx';
-import { usePageTitle } from '../../shared/ui/page-title.ts';
-import { Panes } from '../../shared/ui/pane.tsx';
+import { usePageTitle } from '../../shared/ui/layout/page-title.ts';
+import { Panes } from '../../shared/ui/layout/pane.tsx';
+import { ErrorNote } from '../../shared/ui/notes/fault-note.tsx';
 import { ChecksPane } from './checks-pane.tsx';
 import { ExplainDialog } from './explain-dialog.tsx';
 import { FindingsPane } from './findings-pane.tsx';

@@ -5,9 +5,9 @@ import { useSubmit } from '../../shared/api/use-submit.ts';
 import { useReportItems } from '../../shared/health/report-menu.tsx';
 import { useFaultText } from '../../shared/i18n/language.ts';
 import { useRightDisabledReason } from '../../shared/stores/disabled-reason.ts';
-import { Button } from '../../shared/ui/button.tsx';
-import { Menu } from '../../shared/ui/menu.tsx';
-import { showToast } from '../../shared/ui/toast.ts';
+import { Button } from '../../shared/ui/controls/button.tsx';
+import { Menu } from '../../shared/ui/overlays/menu.tsx';
+import { showToast } from '../../shared/ui/overlays/toast.ts';
 import { useHealthTexts } from './en.ts';
 import { useHealthSearch } from './use-health-search.ts';
 

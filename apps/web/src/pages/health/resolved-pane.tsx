@@ -2,7 +2,7 @@ import type { ResolvedProblems } from '@vivarium/contract';
 import { useShortText } from '../../shared/health/finding-parts.tsx';
 import { formatTime } from '../../shared/i18n/format.ts';
 import { useClockValue } from '../../shared/stores/clock.ts';
-import { Pane } from '../../shared/ui/pane.tsx';
+import { Pane } from '../../shared/ui/layout/pane.tsx';
 import { Table } from '../../shared/ui/table/table.tsx';
 import { useHealthTexts } from './en.ts';
 

@@ -4,7 +4,7 @@ import { useFindings, usePendingProblems } from '../../shared/health/findings.ts
 import { formatTime } from '../../shared/i18n/format.ts';
 import { useClockValue } from '../../shared/stores/clock.ts';
 import { useStream } from '../../shared/stores/stream-store.ts';
-import { StatusIcon, type StatusLevel } from '../../shared/ui/status.tsx';
+import { StatusIcon, type StatusLevel } from '../../shared/ui/notes/status.tsx';
 import { type AreaState, summarizeArea } from './area-state.ts';
 import { useHealthTexts } from './en.ts';
 import { OLD_MS, type TileFigure, useTileFigures } from './tile-figures.ts';

@@ -2,7 +2,7 @@ import { Link } from '@tanstack/react-router';
 import type { HealthView } from '@vivarium/contract';
 import { withoutOutageGaps } from '../../shared/health/unchecked-groups.ts';
 import { currentEnsemble } from '../../shared/http/address.ts';
-import { VISIBILITY_HASH } from '../../shared/ui/visibility-link.tsx';
+import { VISIBILITY_HASH } from '../../shared/ui/links/visibility-link.tsx';
 import { useHealthTexts } from './en.ts';
 import { useHeadline } from './health-heading.tsx';
 

@@ -1,5 +1,5 @@
 import { type ReactNode, useState } from 'react';
-import { Pane } from '../../shared/ui/pane.tsx';
+import { Pane } from '../../shared/ui/layout/pane.tsx';
 import { type Column, Table } from '../../shared/ui/table/table.tsx';
 import { useLoadTexts } from './en.ts';
 import css from './load.module.css';

@@ -5,7 +5,7 @@ import { useChartTexts } from '../../shared/charts/en.ts';
 import { Legend } from '../../shared/charts/legend.tsx';
 import type { TimeAxisMark } from '../../shared/charts/marks.ts';
 import { TimeChart } from '../../shared/charts/time-chart.tsx';
-import { Pane } from '../../shared/ui/pane.tsx';
+import { Pane } from '../../shared/ui/layout/pane.tsx';
 import { GrowthNote } from './growth-note.tsx';
 import css from './metrics.module.css';
 import type { TimeCursor } from './use-time-cursor.ts';

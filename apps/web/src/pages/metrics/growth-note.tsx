@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { growthQuery } from '../../shared/api/metrics.ts';
 import { changeOf, type Values } from '../../shared/charts/charts.ts';
 import { spanText } from '../../shared/i18n/span-text.ts';
-import { PathLink } from '../../shared/ui/links.tsx';
+import { PathLink } from '../../shared/ui/links/links.tsx';
 import { useMetricsTexts } from './en.ts';
 
 /** Names the subtree that grows fastest, or else says how the number of znodes changed in the displayed range. */

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'react';
 import type { TimeWindow } from '../../shared/charts/time-window.ts';
-import { isTyping } from '../../shared/ui/is-typing.ts';
-import { allowsLetterShortcuts } from '../../shared/ui/letter-keys.ts';
+import { isTyping } from '../../shared/ui/keyboard/is-typing.ts';
+import { allowsLetterShortcuts } from '../../shared/ui/keyboard/letter-keys.ts';
 import type { MetricsSearch } from '../../shared/url/metrics-search.ts';
 
 /** Debounce delay for writing the cursor to the URL, ms, because browsers rate-limit history updates. */

@@ -7,10 +7,10 @@ import { glyphOf, isLeadingMember, roleWord } from '../../shared/member/appearan
 import { useClientColumn } from '../../shared/member/use-client-column.tsx';
 import { useLagText } from '../../shared/member/use-lag-text.ts';
 import { useShortenNames } from '../../shared/stores/member-names.ts';
-import { Glyph } from '../../shared/ui/glyph.tsx';
-import { Pane } from '../../shared/ui/pane.tsx';
+import { Pane } from '../../shared/ui/layout/pane.tsx';
+import { useIsPhone } from '../../shared/ui/layout/use-is-phone.ts';
+import { Glyph } from '../../shared/ui/notes/glyph.tsx';
 import { Table } from '../../shared/ui/table/table.tsx';
-import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
 import { useOverviewTexts } from './en.ts';
 import css from './ensemble.module.css';
 import { MemberStrip } from './member-strip.tsx';

@@ -5,7 +5,7 @@ import { useTranslate } from '../../shared/i18n/language.ts';
 import { glyphOf, roleOf, roleWord } from '../../shared/member/appearance.ts';
 import { useLagText } from '../../shared/member/use-lag-text.ts';
 import { diagramNames } from '../../shared/short-names.ts';
-import { Glyph } from '../../shared/ui/glyph.tsx';
+import { Glyph } from '../../shared/ui/notes/glyph.tsx';
 import css from './member-strip.module.css';
 
 /** Shows the members side by side on phones. Each member links to the actions available for it. */

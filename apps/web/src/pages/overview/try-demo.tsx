@@ -11,9 +11,9 @@ import { recipeName } from '../../shared/recipes/recipe-name.ts';
 import { useRecipe } from '../../shared/recipes/use-recipe.ts';
 import { useStore } from '../../shared/store.ts';
 import { useWriteDisabledReason } from '../../shared/stores/disabled-reason.ts';
-import { Button } from '../../shared/ui/button.tsx';
-import { focusAfter } from '../../shared/ui/navigation-focus.ts';
-import { showDoneToast, showToast } from '../../shared/ui/toast.ts';
+import { Button } from '../../shared/ui/controls/button.tsx';
+import { focusAfter } from '../../shared/ui/keyboard/navigation-focus.ts';
+import { showDoneToast, showToast } from '../../shared/ui/overlays/toast.ts';
 import { useOverviewTexts } from './en.ts';
 
 const DEMO_ROOT = '/demo';

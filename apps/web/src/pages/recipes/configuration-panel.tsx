@@ -3,7 +3,7 @@ import { formatBytes, formatTime } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { spanText } from '../../shared/i18n/span-text.ts';
 import { escapeInvisible } from '../../shared/path.ts';
-import { Diff } from '../../shared/ui/diff.tsx';
+import { Diff } from '../../shared/ui/text/diff.tsx';
 import type { RecipeTranslate } from './en.ts';
 import css from './parts.module.css';
 import type { RecipeViewProps } from './recipe-view-props.ts';

@@ -3,9 +3,9 @@ import { useState } from 'react';
 import { searchWholeTree } from '../../shared/api/recipes.ts';
 import type { DetectedRecipes } from '../../shared/recipes/use-detected-recipes.ts';
 import { useStream } from '../../shared/stores/stream-store.ts';
-import { Button } from '../../shared/ui/button.tsx';
-import { FaultNote } from '../../shared/ui/fault-note.tsx';
-import { Form } from '../../shared/ui/form.tsx';
+import { Button } from '../../shared/ui/controls/button.tsx';
+import { Form } from '../../shared/ui/controls/form.tsx';
+import { FaultNote } from '../../shared/ui/notes/fault-note.tsx';
 import type { RecipeTranslate } from './en.ts';
 import css from './recipes.module.css';
 

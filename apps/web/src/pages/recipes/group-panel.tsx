@@ -1,7 +1,7 @@
 import type { GroupFacts } from '@vivarium/contract';
 import { formatTime } from '../../shared/i18n/format.ts';
+import { ZnodeLink } from '../../shared/ui/links/znode-link.tsx';
 import { Table } from '../../shared/ui/table/table.tsx';
-import { ZnodeLink } from '../../shared/ui/znode-link.tsx';
 import type { RecipeTranslate } from './en.ts';
 import { memberName } from './member-name.ts';
 import css from './parts.module.css';

@@ -1,5 +1,5 @@
 import type { FoundRecipe, RecipeKind } from '@vivarium/contract';
-import { PageHeading } from '../../shared/ui/page-heading.tsx';
+import { PageHeading } from '../../shared/ui/layout/page-heading.tsx';
 import type { RecipeTranslate } from './en.ts';
 
 export interface HeadingProps {

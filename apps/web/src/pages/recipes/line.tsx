@@ -1,7 +1,7 @@
 import type { RecipeParticipant } from '@vivarium/contract';
 import { spanText } from '../../shared/i18n/span-text.ts';
 import { recipeName } from '../../shared/recipes/recipe-name.ts';
-import { ZnodeLink } from '../../shared/ui/znode-link.tsx';
+import { ZnodeLink } from '../../shared/ui/links/znode-link.tsx';
 import type { RecipeTranslate } from './en.ts';
 import { holdTimeText } from './hold-time.ts';
 import { Leaf } from './leaf.tsx';

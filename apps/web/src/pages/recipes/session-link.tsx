@@ -1,4 +1,4 @@
-import { SessionName } from '../../shared/ui/links.tsx';
+import { SessionName } from '../../shared/ui/links/links.tsx';
 import type { RecipeTranslate } from './en.ts';
 import css from './parts.module.css';
 

@@ -3,9 +3,9 @@ import { useState } from 'react';
 import { versionSessionsQuery } from '../../shared/api/sessions.ts';
 import { knowsAllWatches, WatchGaps } from '../../shared/four-letter/watch-gaps.tsx';
 import { useCapability } from '../../shared/stores/capabilities.ts';
-import { Button } from '../../shared/ui/button.tsx';
-import { ErrorNote } from '../../shared/ui/fault-note.tsx';
-import { SessionName } from '../../shared/ui/links.tsx';
+import { Button } from '../../shared/ui/controls/button.tsx';
+import { SessionName } from '../../shared/ui/links/links.tsx';
+import { ErrorNote } from '../../shared/ui/notes/fault-note.tsx';
 import type { RecipeTranslate } from './en.ts';
 import css from './parts.module.css';
 

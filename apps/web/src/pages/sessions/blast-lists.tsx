@@ -17,7 +17,7 @@ import { knowsAllWatches } from '../../shared/four-letter/watch-gaps.tsx';
 import { escapeInvisible } from '../../shared/path.ts';
 import { recipeName } from '../../shared/recipes/recipe-name.ts';
 import { useSessionId } from '../../shared/stores/session-ids.ts';
-import { PathLink, SessionName } from '../../shared/ui/links.tsx';
+import { PathLink, SessionName } from '../../shared/ui/links/links.tsx';
 import { useSessionTexts } from './en.ts';
 import { holdingsOf } from './holdings.ts';
 import css from './sessions.module.css';

@@ -5,10 +5,10 @@ import { knowsAllWatches } from '../../shared/four-letter/watch-gaps.tsx';
 import { GuardFields, useGuardDraftFor } from '../../shared/guard/guard-fields.tsx';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { useMemberName } from '../../shared/stores/member-names.ts';
-import { Button } from '../../shared/ui/button.tsx';
-import { Dialog, DialogActions, dialogCss } from '../../shared/ui/dialog.tsx';
-import { FaultNote } from '../../shared/ui/fault-note.tsx';
-import { showDoneToast } from '../../shared/ui/toast.ts';
+import { Button } from '../../shared/ui/controls/button.tsx';
+import { FaultNote } from '../../shared/ui/notes/fault-note.tsx';
+import { Dialog, DialogActions, dialogCss } from '../../shared/ui/overlays/dialog.tsx';
+import { showDoneToast } from '../../shared/ui/overlays/toast.ts';
 import { useShownId } from './client-name.ts';
 import { useSessionTexts } from './en.ts';
 

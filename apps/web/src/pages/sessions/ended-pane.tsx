@@ -1,7 +1,7 @@
 import type { EndedSession } from '@vivarium/contract';
 import { roleText, useRoleLabels } from '../../shared/applications/session-roles.ts';
 import { formatTime } from '../../shared/i18n/format.ts';
-import { Pane } from '../../shared/ui/pane.tsx';
+import { Pane } from '../../shared/ui/layout/pane.tsx';
 import { Table } from '../../shared/ui/table/table.tsx';
 import { clientName, useShownId } from './client-name.ts';
 import { useSessionTexts } from './en.ts';

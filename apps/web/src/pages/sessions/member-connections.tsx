@@ -1,7 +1,7 @@
 import { useClientColumn } from '../../shared/member/use-client-column.tsx';
 import { useMemberName } from '../../shared/stores/member-names.ts';
 import { useStream } from '../../shared/stores/stream-store.ts';
-import { Pane } from '../../shared/ui/pane.tsx';
+import { Pane } from '../../shared/ui/layout/pane.tsx';
 import { Table } from '../../shared/ui/table/table.tsx';
 import { useSessionTexts } from './en.ts';
 

@@ -2,8 +2,8 @@ import { isSessionLate, type SessionPage, type SessionView } from '@vivarium/con
 import type { ProductSessionRole } from '../../shared/applications/session-roles.ts';
 import { formatCount } from '../../shared/i18n/format.ts';
 import { useMemberName } from '../../shared/stores/member-names.ts';
+import { useIsPhone } from '../../shared/ui/layout/use-is-phone.ts';
 import { type Column, UnknownValue } from '../../shared/ui/table/table.tsx';
-import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
 import { clientName, useShownId } from './client-name.ts';
 import { useSessionTexts } from './en.ts';
 import { ExpiresIn } from './expires-in.tsx';

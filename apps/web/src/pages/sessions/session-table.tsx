@@ -1,10 +1,10 @@
 import type { SessionPage } from '@vivarium/contract';
 import { useState } from 'react';
 import type { ProductSessionRole } from '../../shared/applications/session-roles.ts';
+import { useIsPhone } from '../../shared/ui/layout/use-is-phone.ts';
+import { useSize } from '../../shared/ui/layout/use-size.ts';
 import { Table } from '../../shared/ui/table/table.tsx';
 import { useHeldRows } from '../../shared/ui/table/use-held-rows.ts';
-import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
-import { useSize } from '../../shared/ui/use-size.ts';
 import { useSessionTexts } from './en.ts';
 import { useSessionColumns } from './session-columns.tsx';
 import css from './session-table.module.css';

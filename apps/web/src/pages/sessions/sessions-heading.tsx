@@ -1,7 +1,7 @@
 import type { SessionPage } from '@vivarium/contract';
 import type { ReactNode } from 'react';
 import { useTranslate } from '../../shared/i18n/language.ts';
-import { PageHeading } from '../../shared/ui/page-heading.tsx';
+import { PageHeading } from '../../shared/ui/layout/page-heading.tsx';
 import { type SessionTranslate, useSessionTexts } from './en.ts';
 import { isOfOwners, isWhole } from './use-sessions.ts';
 

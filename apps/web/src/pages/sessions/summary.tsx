@@ -2,7 +2,7 @@ import { type ConnectionLimit, hostOf, type SessionPage, type SessionView } from
 import type { ProductSessionRole } from '../../shared/applications/session-roles.ts';
 import { formatCount } from '../../shared/i18n/format.ts';
 import { useClockValue } from '../../shared/stores/clock.ts';
-import { answersCss, RankingList } from '../../shared/ui/ranking-list.tsx';
+import { answersCss, RankingList } from '../../shared/ui/layout/ranking-list.tsx';
 import { clientName, useShownId } from './client-name.ts';
 import { type SessionTranslate, useSessionTexts } from './en.ts';
 import { EndedPane } from './ended-pane.tsx';

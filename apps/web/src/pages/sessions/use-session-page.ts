@@ -2,7 +2,7 @@ import { keepPreviousData, useQuery, useQueryClient } from '@tanstack/react-quer
 import { readSessionSearch, type SessionPageBody, type SessionView } from '@vivarium/contract';
 import { sessionPageQuery } from '../../shared/api/sessions.ts';
 import type { ProductSessionRole } from '../../shared/applications/session-roles.ts';
-import { useDebounced } from '../../shared/ui/use-debounced.ts';
+import { useDebounced } from '../../shared/ui/loading/use-debounced.ts';
 
 const TEXT_MAX = 4_096;
 const LABELS_MAX = 2_000;

@@ -3,9 +3,9 @@ import { X } from 'lucide-react';
 import { freshNodeSessionsQuery } from '../../shared/api/sessions.ts';
 import { knowsAllWatches, WatchGaps } from '../../shared/four-letter/watch-gaps.tsx';
 import { escapeInvisible } from '../../shared/path.ts';
-import { IconButton } from '../../shared/ui/button.tsx';
-import { ErrorNote } from '../../shared/ui/fault-note.tsx';
-import { PathLink, SessionName } from '../../shared/ui/links.tsx';
+import { IconButton } from '../../shared/ui/controls/button.tsx';
+import { PathLink, SessionName } from '../../shared/ui/links/links.tsx';
+import { ErrorNote } from '../../shared/ui/notes/fault-note.tsx';
 import { useSessionTexts } from './en.ts';
 import css from './sessions.module.css';
 

@@ -4,7 +4,7 @@ import { JobReport } from '../../shared/jobs/job-report.tsx';
 import { UndoDialog } from '../../shared/jobs/undo-dialog.tsx';
 import { useJob } from '../../shared/jobs/use-job.ts';
 import { useStore } from '../../shared/store.ts';
-import { Button } from '../../shared/ui/button.tsx';
+import { Button } from '../../shared/ui/controls/button.tsx';
 import { useShellTexts } from './en.ts';
 import css from './shell.module.css';
 

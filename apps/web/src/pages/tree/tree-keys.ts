@@ -1,7 +1,7 @@
 import { ownerKind } from '../../shared/owner-kind.ts';
 import { displayPath, parentOf } from '../../shared/path.ts';
 import type { NodeRow, Row } from '../../shared/stores/loaded-node.ts';
-import type { PopupPosition } from '../../shared/ui/popup.tsx';
+import type { PopupPosition } from '../../shared/ui/overlays/popup.tsx';
 
 /** Actions that have the same shortcut in the tree and in tables. */
 export type KeyAction = 'create' | 'delete' | 'copy' | 'rename';

@@ -10,10 +10,10 @@ import {
 import { isWithin, parentOf, pathsFromRoot } from '../../shared/path.ts';
 import { useStore } from '../../shared/store.ts';
 import type { Row } from '../../shared/stores/loaded-node.ts';
-import { Button } from '../../shared/ui/button.tsx';
-import { useIsPhone } from '../../shared/ui/use-is-phone.ts';
-import { HEIGHT_PX_MAX, useRowWindow } from '../../shared/ui/use-row-window.ts';
-import { useSize } from '../../shared/ui/use-size.ts';
+import { Button } from '../../shared/ui/controls/button.tsx';
+import { useIsPhone } from '../../shared/ui/layout/use-is-phone.ts';
+import { HEIGHT_PX_MAX, useRowWindow } from '../../shared/ui/layout/use-row-window.ts';
+import { useSize } from '../../shared/ui/layout/use-size.ts';
 import { useNodeTexts } from './en.ts';
 import { selectionStore } from './selection/selected.ts';
 import { EMPTY_SELECTION, isInCharge, type SelectableNode } from './selection/selection.ts';

@@ -1,7 +1,7 @@
 import { statOf } from '../../shared/stores/loaded-node.ts';
 import { useTree } from '../../shared/stores/tree-context.ts';
-import type { MenuItem } from '../../shared/ui/menu.tsx';
-import { showToast } from '../../shared/ui/toast.ts';
+import type { MenuItem } from '../../shared/ui/overlays/menu.tsx';
+import { showToast } from '../../shared/ui/overlays/toast.ts';
 import { NO_SEARCH } from '../../shared/url/tree-search.ts';
 import { useTreeParams } from '../../shared/url/use-tree-params.ts';
 import { useNodeTexts } from './en.ts';

@@ -2,7 +2,7 @@ import { useNavigate } from '@tanstack/react-router';
 import { currentEnsemble } from '../../shared/http/address.ts';
 import { type MessageKey, useTranslate } from '../../shared/i18n/language.ts';
 import { sourceHas } from '../../shared/source.ts';
-import type { MenuItem } from '../../shared/ui/menu.tsx';
+import type { MenuItem } from '../../shared/ui/overlays/menu.tsx';
 
 /** Returns the menu items that lead from the tree to Advanced search, Largest and Compare. */
 export function usePageItems(): MenuItem[] {

@@ -2,7 +2,7 @@ import { type RefObject, useEffect, useState } from 'react';
 import { isWithin } from '../../shared/path.ts';
 import type { Row } from '../../shared/stores/loaded-node.ts';
 import { treeLocation } from '../../shared/stores/tree-location.ts';
-import type { RowWindow } from '../../shared/ui/use-row-window.ts';
+import type { RowWindow } from '../../shared/ui/layout/use-row-window.ts';
 
 const SCREEN_ROWS = 100;
 

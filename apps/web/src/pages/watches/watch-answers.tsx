@@ -4,7 +4,7 @@ import { useSessionRoles } from '../../shared/applications/session-roles.ts';
 import { currentEnsemble } from '../../shared/http/address.ts';
 import { formatCount } from '../../shared/i18n/format.ts';
 import { useSessionId } from '../../shared/stores/session-ids.ts';
-import { answersCss, RankingList } from '../../shared/ui/ranking-list.tsx';
+import { answersCss, RankingList } from '../../shared/ui/layout/ranking-list.tsx';
 import { useWatchTexts } from './en.ts';
 import { useWatcherAddresses } from './use-watcher-addresses.ts';
 

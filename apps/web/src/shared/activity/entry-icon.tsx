@@ -14,7 +14,7 @@ import {
   Trash2,
   Unplug,
 } from 'lucide-react';
-import { Glyph } from '../ui/glyph.tsx';
+import { Glyph } from '../ui/notes/glyph.tsx';
 import css from './entry.module.css';
 import { isLoss, type SingleEntry } from './entry-line.ts';
 

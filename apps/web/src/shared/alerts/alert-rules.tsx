@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import type { AlertsView, AlertView, HealthView } from '@vivarium/contract';
 import { alertsQuery } from '../api/alerts.ts';
 import { formatTimestamp } from '../i18n/format.ts';
-import { Status } from '../ui/status.tsx';
+import { Status } from '../ui/notes/status.tsx';
 import { Table } from '../ui/table/table.tsx';
 import { alertSentence, ruleSentence } from './alert-sentence.ts';
 import { useAlertTexts } from './en.ts';

@@ -1,8 +1,8 @@
 import type { SeriesPage } from '@vivarium/contract';
 import { useTranslate } from '../i18n/language.ts';
 import { diagramNames } from '../short-names.ts';
-import { Glyph } from '../ui/glyph.tsx';
-import { StatusIcon } from '../ui/status.tsx';
+import { Glyph } from '../ui/notes/glyph.tsx';
+import { StatusIcon } from '../ui/notes/status.tsx';
 import css from './charts.module.css';
 import type { ChartLine, MetricChartData } from './charts.ts';
 import { useChartTexts } from './en.ts';

@@ -1,7 +1,7 @@
 import type { SeriesPage } from '@vivarium/contract';
 import { scaleLinear } from 'd3-scale';
 import { type PointerEvent, useMemo } from 'react';
-import { useSize } from '../ui/use-size.ts';
+import { useSize } from '../ui/layout/use-size.ts';
 import css from './charts.module.css';
 import type { ChartLine, MetricChartData } from './charts.ts';
 import { type Area, SCALE_PX, stepScale, yScale } from './curve.ts';

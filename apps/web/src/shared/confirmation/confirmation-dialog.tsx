@@ -1,7 +1,7 @@
 import type { ConfirmationPrompt } from '../http/confirmation-prompt.ts';
 import { useFaultText } from '../i18n/language.ts';
-import { Dialog, DialogActions } from '../ui/dialog.tsx';
-import { IntentButton } from '../ui/intent-button.tsx';
+import { IntentButton } from '../ui/controls/intent-button.tsx';
+import { Dialog, DialogActions } from '../ui/overlays/dialog.tsx';
 import { useConfirmationTexts } from './en.ts';
 
 const TITLES: Readonly<Record<string, 'unmasks' | 'harms'>> = {

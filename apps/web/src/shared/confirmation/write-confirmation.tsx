@@ -1,7 +1,7 @@
 import { confirmationPrompt } from '../http/confirmation-prompt.ts';
 import { useStore } from '../store.ts';
-import { LazyBoundary } from '../ui/lazy-boundary.tsx';
-import { lazyComponent } from '../ui/lazy-component.tsx';
+import { LazyBoundary } from '../ui/loading/lazy-boundary.tsx';
+import { lazyComponent } from '../ui/loading/lazy-component.tsx';
 
 const ConfirmationDialog = lazyComponent(async () => {
   try {

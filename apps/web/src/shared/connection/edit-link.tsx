@@ -1,6 +1,6 @@
 import { pageAddress } from '../http/address.ts';
 import { useTranslate } from '../i18n/language.ts';
-import { buttonClass } from '../ui/button.tsx';
+import { buttonClass } from '../ui/controls/button.tsx';
 import { useCurrentSavedConnection } from './use-saved.ts';
 
 /** Link to the form of this page's connection, if the user may change it. */

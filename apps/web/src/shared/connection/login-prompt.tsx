@@ -2,8 +2,8 @@ import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { cancelKubeLoginMutation, ensemblesQuery, kubeLoginQuery } from '../api/ensembles.ts';
 import { useSubmit } from '../api/use-submit.ts';
-import { Button } from '../ui/button.tsx';
-import { FaultNote } from '../ui/fault-note.tsx';
+import { Button } from '../ui/controls/button.tsx';
+import { FaultNote } from '../ui/notes/fault-note.tsx';
 import css from './login-prompt.module.css';
 import { useProblemTexts } from './problem-texts.ts';
 

@@ -3,9 +3,9 @@ import { useState } from 'react';
 import { ensemblesQuery } from '../api/ensembles.ts';
 import { pageAddress } from '../http/address.ts';
 import { useStream } from '../stores/stream-store.ts';
-import css from '../ui/banner.module.css';
-import { Button } from '../ui/button.tsx';
-import { Form } from '../ui/form.tsx';
+import { Button } from '../ui/controls/button.tsx';
+import { Form } from '../ui/controls/form.tsx';
+import css from '../ui/notes/banner.module.css';
 import { useSharedTexts } from './shared-note.tsx';
 import { useCurrentSavedConnection } from './use-saved.ts';
 

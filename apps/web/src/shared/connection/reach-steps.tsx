@@ -1,5 +1,5 @@
 import type { ReachStep, SettingsPlace } from '@vivarium/contract';
-import { StatusIcon } from '../ui/status.tsx';
+import { StatusIcon } from '../ui/notes/status.tsx';
 import { useConnectionTexts } from './en.ts';
 import { ProblemText } from './problem-note.tsx';
 import css from './reach-steps.module.css';

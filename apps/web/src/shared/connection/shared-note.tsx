@@ -2,7 +2,7 @@ import { TriangleAlert } from 'lucide-react';
 import { useTranslate } from '../i18n/language.ts';
 import { createTexts } from '../i18n/texts.ts';
 import { useStream } from '../stores/stream-store.ts';
-import css from '../ui/banner.module.css';
+import css from '../ui/notes/banner.module.css';
 import { en } from './shared-en.ts';
 
 export const useSharedTexts = createTexts(en, async () => (await import('./shared-zh.ts')).zh);

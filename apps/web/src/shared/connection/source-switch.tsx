@@ -1,7 +1,7 @@
 import { switchEnsembleMutation } from '../api/ensembles.ts';
 import { useSubmit } from '../api/use-submit.ts';
-import { Button } from '../ui/button.tsx';
-import { FaultNote } from '../ui/fault-note.tsx';
+import { Button } from '../ui/controls/button.tsx';
+import { FaultNote } from '../ui/notes/fault-note.tsx';
 import { useSavedTexts } from './saved-en.ts';
 import { useCurrentSavedConnection } from './use-saved.ts';
 

@@ -2,10 +2,10 @@ import { useState } from 'react';
 import { switchEnsembleMutation } from '../api/ensembles.ts';
 import { useSubmit } from '../api/use-submit.ts';
 import { useShortenNames } from '../stores/member-names.ts';
-import css from '../ui/banner.module.css';
-import { Button } from '../ui/button.tsx';
-import { Dialog, DialogActions, dialogCss } from '../ui/dialog.tsx';
-import { FaultNote } from '../ui/fault-note.tsx';
+import { Button } from '../ui/controls/button.tsx';
+import css from '../ui/notes/banner.module.css';
+import { FaultNote } from '../ui/notes/fault-note.tsx';
+import { Dialog, DialogActions, dialogCss } from '../ui/overlays/dialog.tsx';
 import { useSavedTexts } from './saved-en.ts';
 import { useCurrentSavedConnection } from './use-saved.ts';
 

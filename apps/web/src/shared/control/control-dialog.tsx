@@ -1,9 +1,9 @@
 import type { ControlBody, EnsembleView } from '@vivarium/contract';
 import { useState } from 'react';
-import { Dialog, DialogActions } from '../ui/dialog.tsx';
-import { FaultNote } from '../ui/fault-note.tsx';
-import { Checkbox } from '../ui/field.tsx';
-import { IntentButton } from '../ui/intent-button.tsx';
+import { Checkbox } from '../ui/controls/field.tsx';
+import { IntentButton } from '../ui/controls/intent-button.tsx';
+import { FaultNote } from '../ui/notes/fault-note.tsx';
+import { Dialog, DialogActions } from '../ui/overlays/dialog.tsx';
 import { controlText, effectOf } from './effect.ts';
 import { useControlTexts } from './en.ts';
 import { useSendControls } from './use-control.ts';

@@ -2,7 +2,7 @@ import { useNavigate } from '@tanstack/react-router';
 import type { EnsembleView } from '@vivarium/contract';
 import { currentEnsemble } from '../http/address.ts';
 import { hasCapability } from '../stores/capabilities.ts';
-import { Button } from '../ui/button.tsx';
+import { Button } from '../ui/controls/button.tsx';
 import { effectOf } from './effect.ts';
 import { useControlTexts } from './en.ts';
 import { useControl } from './use-control.ts';

@@ -1,7 +1,7 @@
 import type { EnsembleView } from '@vivarium/contract';
 import { hasCapability } from '../stores/capabilities.ts';
-import { Button } from '../ui/button.tsx';
-import { FaultNote } from '../ui/fault-note.tsx';
+import { Button } from '../ui/controls/button.tsx';
+import { FaultNote } from '../ui/notes/fault-note.tsx';
 import { controlText } from './effect.ts';
 import { useControlTexts } from './en.ts';
 import { useControl } from './use-control.ts';

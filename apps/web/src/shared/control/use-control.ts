@@ -3,7 +3,7 @@ import { useCallback } from 'react';
 import { controlMutation } from '../api/members.ts';
 import { useSubmit } from '../api/use-submit.ts';
 import { useRightDisabledReason } from '../stores/disabled-reason.ts';
-import { showDoneToast, showToast } from '../ui/toast.ts';
+import { showDoneToast, showToast } from '../ui/overlays/toast.ts';
 import { askControl } from './ask-control.ts';
 import { controlText, isRunning } from './effect.ts';
 import { useControlTexts } from './en.ts';

@@ -8,7 +8,7 @@ import { faultOf } from '../http/fault.ts';
 import { createStore, useStore } from '../store.ts';
 import { useCapability } from '../stores/capabilities.ts';
 import { useFollowedQuery } from '../stores/followed-query.ts';
-import { showToast } from '../ui/toast.ts';
+import { showToast } from '../ui/overlays/toast.ts';
 
 export interface DemoState {
   readonly view: DemoView | null;

@@ -1,6 +1,6 @@
 import { MINUTE_MS } from '@vivarium/timeline';
 import { isWithin } from '../path.ts';
-import { Button } from '../ui/button.tsx';
+import { Button } from '../ui/controls/button.tsx';
 import { usePresentDemo, useSwitchDemo } from './demo-store.ts';
 import { useDemoTexts } from './en.ts';
 import css from './try-processes.module.css';

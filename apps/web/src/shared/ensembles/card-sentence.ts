@@ -1,7 +1,7 @@
 import type { EnsembleCard, LocalText } from '@vivarium/contract';
 import { isPartlySeen, marginOf } from '@vivarium/timeline';
 import { shortenerOf, shortNames } from '../short-names.ts';
-import type { StatusLevel } from '../ui/status.tsx';
+import type { StatusLevel } from '../ui/notes/status.tsx';
 import type { EnsemblesTranslate } from './en.ts';
 
 type Localize = (text: LocalText) => string;

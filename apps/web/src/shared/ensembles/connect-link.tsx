@@ -1,6 +1,6 @@
 import { pageAddress } from '../http/address.ts';
 import { useTranslate } from '../i18n/language.ts';
-import { buttonClass } from '../ui/button.tsx';
+import { buttonClass } from '../ui/controls/button.tsx';
 
 /** Link to the form that adds a connection. */
 export function ConnectLink() {

@@ -1,7 +1,7 @@
 import type { FailoverMark, FailoverView } from '@vivarium/contract';
 import type { Explain, MessageKey, Translate } from '../i18n/language.ts';
 import { shortNames } from '../short-names.ts';
-import type { GlyphKind } from '../ui/glyph.tsx';
+import type { GlyphKind } from '../ui/notes/glyph.tsx';
 import { isPolledEnd } from './key-marks.ts';
 
 export type NameOf = (id: number) => string;

@@ -1,7 +1,7 @@
 import { formatAge } from '../i18n/format.ts';
 import { useTranslate } from '../i18n/language.ts';
 import { useServerNowMs } from '../stores/clock.ts';
-import { Button } from '../ui/button.tsx';
+import { Button } from '../ui/controls/button.tsx';
 import { useFourLetterTexts } from './en.ts';
 
 /** The age of a list, and a button that reads it again. */

@@ -1,8 +1,8 @@
 import type { BlindSpot } from '@vivarium/contract';
 import { useExplainReason } from '../i18n/language.ts';
 import { useMemberName, useShortenNames } from '../stores/member-names.ts';
-import { StatusIcon } from '../ui/status.tsx';
-import { VisibilityLink } from '../ui/visibility-link.tsx';
+import { VisibilityLink } from '../ui/links/visibility-link.tsx';
+import { StatusIcon } from '../ui/notes/status.tsx';
 import { useFourLetterTexts } from './en.ts';
 import { joinBlind } from './join-blind.ts';
 import css from './unanswered-commands.module.css';

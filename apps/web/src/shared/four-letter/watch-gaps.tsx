@@ -1,6 +1,6 @@
 import type { BlindSpot, ZnodeSessions } from '@vivarium/contract';
-import { SessionName } from '../ui/links.tsx';
-import { VisibilityLink } from '../ui/visibility-link.tsx';
+import { SessionName } from '../ui/links/links.tsx';
+import { VisibilityLink } from '../ui/links/visibility-link.tsx';
 import { useFourLetterTexts } from './en.ts';
 import { UnansweredCommands } from './unanswered-commands.tsx';
 import { isBlocked } from './use-blocked-commands.ts';

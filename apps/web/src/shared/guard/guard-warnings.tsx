@@ -2,8 +2,8 @@ import type { GuardView } from '@vivarium/contract';
 import { ShieldAlert } from 'lucide-react';
 import { storageScope } from '../http/address.ts';
 import { escapeInvisible } from '../path.ts';
-import banner from '../ui/banner.module.css';
-import { ListBanner } from '../ui/list-banner.tsx';
+import banner from '../ui/notes/banner.module.css';
+import { ListBanner } from '../ui/notes/list-banner.tsx';
 import { useGuardTexts } from './en.ts';
 
 type Warned = Pick<GuardView, 'configWarnings' | 'unmatched'> & { readonly configFault?: string | null };

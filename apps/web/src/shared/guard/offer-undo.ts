@@ -5,7 +5,7 @@ import { faultOf } from '../http/fault.ts';
 import { useFaultText } from '../i18n/language.ts';
 import { displayPath } from '../path.ts';
 import { streamStore } from '../stores/stream-store.ts';
-import { showDoneToast, showErrorToast, showToast, type ToastAction } from '../ui/toast.ts';
+import { showDoneToast, showErrorToast, showToast, type ToastAction } from '../ui/overlays/toast.ts';
 import { useGuardTexts } from './en.ts';
 import { undoneText } from './undone-text.ts';
 import { endOf, failedItemsOf, isOutcomeUnknown, wroteNothing } from './write-outcome.ts';

@@ -6,11 +6,11 @@ import { formatTime } from '../i18n/format.ts';
 import { escapeInvisible } from '../path.ts';
 import { useNowMs } from '../stores/clock.ts';
 import { useStream } from '../stores/stream-store.ts';
-import { Button } from '../ui/button.tsx';
-import { Dialog, DialogActions, dialogCss } from '../ui/dialog.tsx';
-import { FaultNote } from '../ui/fault-note.tsx';
-import { Field } from '../ui/field.tsx';
-import { Form } from '../ui/form.tsx';
+import { Button } from '../ui/controls/button.tsx';
+import { Field } from '../ui/controls/field.tsx';
+import { Form } from '../ui/controls/form.tsx';
+import { FaultNote } from '../ui/notes/fault-note.tsx';
+import { Dialog, DialogActions, dialogCss } from '../ui/overlays/dialog.tsx';
 import { useGuardTexts } from './en.ts';
 import { useGuardChange } from './use-guard-change.ts';
 

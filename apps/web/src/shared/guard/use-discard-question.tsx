@@ -1,8 +1,8 @@
 import { useBlocker } from '@tanstack/react-router';
 import { type ReactNode, useEffect, useState } from 'react';
 import { formInputPath } from '../stores/form-input.ts';
-import { Button } from '../ui/button.tsx';
-import { Dialog, dialogCss } from '../ui/dialog.tsx';
+import { Button } from '../ui/controls/button.tsx';
+import { Dialog, dialogCss } from '../ui/overlays/dialog.tsx';
 import { useGuardTexts } from './en.ts';
 
 interface DiscardQuestion {

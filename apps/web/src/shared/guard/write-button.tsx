@@ -1,7 +1,7 @@
 import { Lock, type LucideIcon } from 'lucide-react';
 import { sourceHas } from '../source.ts';
 import { useWriteDisabledReason } from '../stores/disabled-reason.ts';
-import { Button, type ButtonProps } from '../ui/button.tsx';
+import { Button, type ButtonProps } from '../ui/controls/button.tsx';
 import { useUnlockPrompt } from './unlock-step.ts';
 
 export interface WriteButtonProps extends Omit<ButtonProps, 'onClick'> {

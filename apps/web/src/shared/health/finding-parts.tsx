@@ -6,10 +6,10 @@ import { useLanguage } from '../i18n/language.ts';
 import { escapeInvisible } from '../path.ts';
 import { useClockValue } from '../stores/clock.ts';
 import { useShortenNames } from '../stores/member-names.ts';
-import { IconButton } from '../ui/button.tsx';
-import { copyText } from '../ui/copy.ts';
-import { SessionName, WrappingPath } from '../ui/links.tsx';
-import { Status } from '../ui/status.tsx';
+import { IconButton } from '../ui/controls/button.tsx';
+import { SessionName, WrappingPath } from '../ui/links/links.tsx';
+import { Status } from '../ui/notes/status.tsx';
+import { copyText } from '../ui/output/copy.ts';
 import { useFindingTexts } from './en.ts';
 import css from './finding-parts.module.css';
 

@@ -1,6 +1,6 @@
 import type { Finding, FixStep, Procedure } from '@vivarium/contract';
 import { useLanguage } from '../i18n/language.ts';
-import { manualAddress } from '../ui/manual-link.tsx';
+import { manualAddress } from '../ui/links/manual-link.tsx';
 import { useFindingTexts } from './en.ts';
 import css from './finding-parts.module.css';
 import { Copyable, useLocalText } from './finding-parts.tsx';

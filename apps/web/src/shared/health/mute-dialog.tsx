@@ -4,12 +4,12 @@ import { useState } from 'react';
 import { muteMutation } from '../api/health.ts';
 import { useSubmit } from '../api/use-submit.ts';
 import { escapeInvisible } from '../path.ts';
-import { Button } from '../ui/button.tsx';
-import { Dialog, DialogActions, dialogCss } from '../ui/dialog.tsx';
-import { FaultNote } from '../ui/fault-note.tsx';
-import { Field, Select } from '../ui/field.tsx';
-import { Form } from '../ui/form.tsx';
-import { showDoneToast } from '../ui/toast.ts';
+import { Button } from '../ui/controls/button.tsx';
+import { Field, Select } from '../ui/controls/field.tsx';
+import { Form } from '../ui/controls/form.tsx';
+import { FaultNote } from '../ui/notes/fault-note.tsx';
+import { Dialog, DialogActions, dialogCss } from '../ui/overlays/dialog.tsx';
+import { showDoneToast } from '../ui/overlays/toast.ts';
 import { useLocalText } from './finding-parts.tsx';
 import { useMuteTexts } from './mute-en.ts';
 

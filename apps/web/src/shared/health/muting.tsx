@@ -4,9 +4,9 @@ import { useSubmit } from '../api/use-submit.ts';
 import { formatShortStamp } from '../i18n/format.ts';
 import { escapeInvisible } from '../path.ts';
 import { useRightDisabledReason } from '../stores/disabled-reason.ts';
-import { Button } from '../ui/button.tsx';
-import type { MenuItem } from '../ui/menu.tsx';
-import { showDoneToast } from '../ui/toast.ts';
+import { Button } from '../ui/controls/button.tsx';
+import type { MenuItem } from '../ui/overlays/menu.tsx';
+import { showDoneToast } from '../ui/overlays/toast.ts';
 import { useMuteTexts } from './mute-en.ts';
 
 const UNITS_SHOWN = 3;

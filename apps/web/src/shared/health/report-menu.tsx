@@ -3,9 +3,9 @@ import { Download } from 'lucide-react';
 import { useSubmit } from '../api/use-submit.ts';
 import { currentEnsemble } from '../http/address.ts';
 import { type UiLanguage, useFaultText, useLanguage } from '../i18n/language.ts';
-import { Menu, type MenuItem } from '../ui/menu.tsx';
-import { saveText } from '../ui/save-file.ts';
-import { showToast } from '../ui/toast.ts';
+import { saveText } from '../ui/output/save-file.ts';
+import { Menu, type MenuItem } from '../ui/overlays/menu.tsx';
+import { showToast } from '../ui/overlays/toast.ts';
 import { useFindingTexts } from './en.ts';
 
 const FORMATS = [

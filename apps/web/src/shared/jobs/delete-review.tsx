@@ -1,7 +1,7 @@
 import { type CountName, type JobView, TYPED_NAME_ABOVE } from '@vivarium/contract';
 import { type ReactNode, useState } from 'react';
 import { escapeInvisible, nameOf } from '../path.ts';
-import { Checkbox, Field } from '../ui/field.tsx';
+import { Checkbox, Field } from '../ui/controls/field.tsx';
 import { type TranslateJob, useJobTexts } from './en.ts';
 import { JobCounts } from './job-counts.tsx';
 import { countOf } from './job-labels.ts';

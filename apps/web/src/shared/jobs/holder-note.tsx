@@ -4,8 +4,8 @@ import { shownRecipeQuery } from '../api/recipes.ts';
 import { useTranslate } from '../i18n/language.ts';
 import { escapeInvisible, parentOf } from '../path.ts';
 import { useSessionId } from '../stores/session-ids.ts';
-import { dialogCss } from '../ui/dialog.tsx';
-import { Callout } from '../ui/facts.tsx';
+import { Callout } from '../ui/layout/facts.tsx';
+import { dialogCss } from '../ui/overlays/dialog.tsx';
 import { useJobTexts } from './en.ts';
 
 const NAMES_MAX = 3;

@@ -10,7 +10,7 @@ import {
   writtenPaths,
 } from '@vivarium/contract';
 import { escapeInvisible, nameOf, parentOf } from '../path.ts';
-import type { StatusLevel } from '../ui/status.tsx';
+import type { StatusLevel } from '../ui/notes/status.tsx';
 import type { TranslateJob } from './en.ts';
 import { en } from './en.ts';
 import { isPartial } from './outcome.ts';

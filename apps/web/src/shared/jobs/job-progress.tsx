@@ -1,4 +1,4 @@
-import { lazyComponent } from '../ui/lazy-component.tsx';
+import { lazyComponent } from '../ui/loading/lazy-component.tsx';
 import { JobStatus, type JobStatusProps } from './job-status.tsx';
 
 export const LazyUndoDialog = lazyComponent(async () => (await import('./undo-dialog.tsx')).UndoDialog);

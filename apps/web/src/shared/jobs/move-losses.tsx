@@ -1,7 +1,7 @@
 import { useInfiniteQuery } from '@tanstack/react-query';
 import type { JobView } from '@vivarium/contract';
 import { planRowsQuery } from '../api/jobs.ts';
-import { Checkbox } from '../ui/field.tsx';
+import { Checkbox } from '../ui/controls/field.tsx';
 import { LostPaths } from '../undo/loss-notes.tsx';
 import { useJobTexts } from './en.ts';
 

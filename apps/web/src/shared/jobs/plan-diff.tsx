@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react';
-import { Diff, DiffLines } from '../ui/diff.tsx';
-import { changedPart, LineChange } from '../ui/line-change.tsx';
+import { Diff, DiffLines } from '../ui/text/diff.tsx';
+import { changedPart, LineChange } from '../ui/text/line-change.tsx';
 import { changedLines } from './changed-lines.ts';
 import { useJobTexts } from './en.ts';
 import css from './plan.module.css';

@@ -4,7 +4,7 @@ import { useMemo } from 'react';
 import { planRowsQuery } from '../api/jobs.ts';
 import { faultOf } from '../http/fault.ts';
 import { compareNames } from '../path.ts';
-import { Button } from '../ui/button.tsx';
+import { Button } from '../ui/controls/button.tsx';
 import { useJobTexts } from './en.ts';
 import { ItemList } from './item-list.tsx';
 import css from './plan.module.css';

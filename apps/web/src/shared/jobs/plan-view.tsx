@@ -1,6 +1,6 @@
 import { isTooLargeToUndo, type JobKind, type JobView } from '@vivarium/contract';
 import { type ReactNode, useState } from 'react';
-import { StatusIcon } from '../ui/status.tsx';
+import { StatusIcon } from '../ui/notes/status.tsx';
 import { LossNotes } from '../undo/loss-notes.tsx';
 import { useJobTexts } from './en.ts';
 import { JobCounts } from './job-counts.tsx';

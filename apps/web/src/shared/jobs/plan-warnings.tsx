@@ -1,5 +1,5 @@
-import { Button } from '../ui/button.tsx';
-import { StatusIcon } from '../ui/status.tsx';
+import { Button } from '../ui/controls/button.tsx';
+import { StatusIcon } from '../ui/notes/status.tsx';
 import { useJobTexts } from './en.ts';
 import css from './plan.module.css';
 import { type Counts, PLAN_WARNINGS, sumOf, widens } from './plan-counts.ts';

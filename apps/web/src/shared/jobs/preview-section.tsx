@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
-import { Button } from '../ui/button.tsx';
-import { FaultNote } from '../ui/fault-note.tsx';
+import { Button } from '../ui/controls/button.tsx';
+import { FaultNote } from '../ui/notes/fault-note.tsx';
 import { useJobTexts } from './en.ts';
 import { JobBar } from './job-status.tsx';
 import css from './plan.module.css';

@@ -2,7 +2,7 @@ import type { JobView, SelectionMarks } from '@vivarium/contract';
 import { useState } from 'react';
 import { planReplace, replaceMutation } from '../api/jobs.ts';
 import { escapeInvisible } from '../path.ts';
-import { Checkbox, Field } from '../ui/field.tsx';
+import { Checkbox, Field } from '../ui/controls/field.tsx';
 import { useJobTexts } from './en.ts';
 import { countOf } from './job-labels.ts';
 import css from './plan.module.css';

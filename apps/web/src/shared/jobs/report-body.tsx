@@ -1,4 +1,4 @@
-import { FaultNote } from '../ui/fault-note.tsx';
+import { FaultNote } from '../ui/notes/fault-note.tsx';
 import { ItemList } from './item-list.tsx';
 import { isHeld } from './job-labels.ts';
 import { JobStatus, type JobStatusProps } from './job-status.tsx';

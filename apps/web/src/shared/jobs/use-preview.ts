@@ -4,7 +4,7 @@ import { useEffect, useRef, useState } from 'react';
 import { cancelJob } from '../api/jobs.ts';
 import { faultOf } from '../http/fault.ts';
 import { noteJob, streamStore } from '../stores/stream-store.ts';
-import { getTypingDelay } from '../ui/typing-delay.ts';
+import { getTypingDelay } from '../ui/keyboard/typing-delay.ts';
 import { useJob } from './use-job.ts';
 
 /** Pause in typing after which a preview starts, ms. */

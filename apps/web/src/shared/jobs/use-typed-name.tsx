@@ -1,7 +1,7 @@
 import { type JobView, TYPED_NAME_ABOVE } from '@vivarium/contract';
 import { type ReactNode, useState } from 'react';
 import { escapeInvisible, nameOf } from '../path.ts';
-import { Field } from '../ui/field.tsx';
+import { Field } from '../ui/controls/field.tsx';
 import { useJobTexts } from './en.ts';
 import { countOf } from './job-labels.ts';
 

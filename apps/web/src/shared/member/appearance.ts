@@ -3,7 +3,7 @@ import { countedState, drawnState, isStale, votersInSync } from '@vivarium/timel
 import type { Translate } from '../i18n/language.ts';
 import type { DrawnMember, Pair } from '../ring/ring-scene.tsx';
 import { diagramNames, shortNameIn } from '../short-names.ts';
-import type { GlyphKind } from '../ui/glyph.tsx';
+import type { GlyphKind } from '../ui/notes/glyph.tsx';
 
 /** The states of a member that takes its part in an ensemble. */
 export const ROLES: readonly GlyphKind[] = ['leader', 'follower', 'observer'];

@@ -1,6 +1,6 @@
 import { useTranslate } from '../i18n/language.ts';
 import { useStream } from '../stores/stream-store.ts';
-import { VisibilityLink } from '../ui/visibility-link.tsx';
+import { VisibilityLink } from '../ui/links/visibility-link.tsx';
 import { isUnobserved, nameOfMember } from './appearance.ts';
 import { useMemberTexts } from './en.ts';
 

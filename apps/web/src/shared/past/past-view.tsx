@@ -4,7 +4,7 @@ import { type ReactNode, useEffect, useLayoutEffect, useMemo } from 'react';
 import { momentQuery } from '../api/past.ts';
 import { faultOf } from '../http/fault.ts';
 import { sourceHas } from '../source.ts';
-import { FaultNote } from '../ui/fault-note.tsx';
+import { FaultNote } from '../ui/notes/fault-note.tsx';
 import { useGoToMoment } from '../url/moment-search.ts';
 import { PastContext } from '../url/past-moment.ts';
 import { Band, MissingBand, NoTapBand, PastBand } from './bands.tsx';

@@ -1,7 +1,7 @@
 import type { LinkCounts } from '@vivarium/contract';
 import { useEffect, useState } from 'react';
 import { changeEmitter } from '../stores/changes.ts';
-import type { Size } from '../ui/use-size.ts';
+import type { Size } from '../ui/layout/use-size.ts';
 import {
   type Box,
   boxAround,

@@ -2,7 +2,7 @@ import { useEffect, useMemo, useRef, useState } from 'react';
 import { useTranslate } from '../i18n/language.ts';
 import { changeEmitter } from '../stores/changes.ts';
 import { useNowMs } from '../stores/clock.ts';
-import type { Size } from '../ui/use-size.ts';
+import type { Size } from '../ui/layout/use-size.ts';
 import { drawParticles, type Palette } from './draw-particles.ts';
 import type { Box, Point } from './geometry.ts';
 import { LinkRates, type LinkRatesProps } from './link-rates.tsx';

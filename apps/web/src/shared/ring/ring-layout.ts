@@ -1,4 +1,4 @@
-import type { Size } from '../ui/use-size.ts';
+import type { Size } from '../ui/layout/use-size.ts';
 import { type Box, distance, type Point, type Segment } from './geometry.ts';
 import { type Label, type Measure, placeLabels } from './ring-labels.ts';
 

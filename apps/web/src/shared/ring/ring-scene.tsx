@@ -1,9 +1,9 @@
 import { replaceEqualDeep } from '@tanstack/react-query';
 import { type PointerEvent, useMemo, useRef, useState } from 'react';
 import { useTranslate } from '../i18n/language.ts';
-import glyphCss from '../ui/glyph.module.css';
-import { type GlyphKind, GlyphMark } from '../ui/glyph.tsx';
-import { useSize } from '../ui/use-size.ts';
+import { useSize } from '../ui/layout/use-size.ts';
+import glyphCss from '../ui/notes/glyph.module.css';
+import { type GlyphKind, GlyphMark } from '../ui/notes/glyph.tsx';
 import {
   type Box,
   boxAround,

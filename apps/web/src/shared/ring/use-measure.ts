@@ -1,5 +1,5 @@
 import { useCallback } from 'react';
-import { useTextMeasurer } from '../ui/use-text-measurer.ts';
+import { useTextMeasurer } from '../ui/layout/use-text-measurer.ts';
 import type { Measure } from './ring-labels.ts';
 
 const FONT = '600 13px "Instrument Sans Variable", sans-serif';

@@ -1,8 +1,8 @@
 import type { UndoView } from '@vivarium/contract';
 import { useState } from 'react';
-import { Button } from '../ui/button.tsx';
-import { ZnodeName } from '../ui/name.tsx';
-import { Status } from '../ui/status.tsx';
+import { Button } from '../ui/controls/button.tsx';
+import { Status } from '../ui/notes/status.tsx';
+import { ZnodeName } from '../ui/text/name.tsx';
 import { ChangeDiff } from './change-diff.tsx';
 import { useUndoTexts } from './en.ts';
 import css from './undo.module.css';

@@ -1,7 +1,7 @@
 import { type Bytes, compareValues, integersOf, type Step } from '@vivarium/values';
 import { useMemo } from 'react';
 import { bytesOfBase64 } from '../http/bytes.ts';
-import { Diff, type DiffProps } from '../ui/diff.tsx';
+import { Diff, type DiffProps } from '../ui/text/diff.tsx';
 import { useDataTexts } from './en.ts';
 
 interface DataDiffProps extends Pick<DiffProps, 'beforeLabel' | 'afterLabel'> {

@@ -9,7 +9,7 @@ import { askedControls } from '../../../src/shared/control/ask-control.ts';
 import { ControlDialog } from '../../../src/shared/control/control-dialog.tsx';
 import { verdictSentence } from '../../../src/shared/member/verdict.ts';
 import { isLeaderless, isQuorumLost, streamStore } from '../../../src/shared/stores/stream-store.ts';
-import { titleNotice } from '../../../src/shared/ui/page-title.ts';
+import { titleNotice } from '../../../src/shared/ui/layout/page-title.ts';
 import { english } from '../../english.ts';
 import { button, PageBench, press, refusal, report, settle, textOf } from '../../page-bench.tsx';
 import { DOWN, ensemble, lost, member, UNREACHABLE } from './members.ts';

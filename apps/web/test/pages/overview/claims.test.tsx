@@ -13,7 +13,7 @@ import { changeEmitter } from '../../../src/shared/stores/changes.ts';
 import { streamStore } from '../../../src/shared/stores/stream-store.ts';
 import { TreeContext } from '../../../src/shared/stores/tree-context.ts';
 import { TreeStore } from '../../../src/shared/stores/tree-store.ts';
-import * as phone from '../../../src/shared/ui/use-is-phone.ts';
+import * as phone from '../../../src/shared/ui/layout/use-is-phone.ts';
 import { PageBench } from '../../page-bench.tsx';
 
 const before = streamStore.get();

@@ -13,7 +13,7 @@ import { OverviewPage } from '../../../src/pages/overview/overview-page.tsx';
 import { createQueryClient } from '../../../src/shared/api/query-client.ts';
 import { TreeContext } from '../../../src/shared/stores/tree-context.ts';
 import { TreeStore } from '../../../src/shared/stores/tree-store.ts';
-import { chooseLetterKeys } from '../../../src/shared/ui/letter-keys.ts';
+import { chooseLetterKeys } from '../../../src/shared/ui/keyboard/letter-keys.ts';
 import { PastContext } from '../../../src/shared/url/past-moment.ts';
 
 const AT = '0x100000005';

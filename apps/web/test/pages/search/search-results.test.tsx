@@ -4,7 +4,7 @@ import { fireEvent, screen } from '@testing-library/react';
 import type { JobView } from '@vivarium/contract';
 import { beforeEach, expect, it, vi } from 'vitest';
 import { SearchPage } from '../../../src/pages/tree/search/search-page.tsx';
-import { toast } from '../../../src/shared/ui/toast.ts';
+import { toast } from '../../../src/shared/ui/overlays/toast.ts';
 import { PastContext, type PastMoment } from '../../../src/shared/url/past-moment.ts';
 import { button, fill, PageBench, press, report, settle, textOf } from '../../page-bench.tsx';
 import { heldJob } from '../../shared/jobs/held-job.ts';

@@ -13,7 +13,7 @@ import { EMPTY_SELECTION, withRows } from '../../../src/pages/tree/selection/sel
 import { SelectionBar } from '../../../src/pages/tree/selection/selection-bar.tsx';
 import { changeEmitter } from '../../../src/shared/stores/changes.ts';
 import { drafts, editedPaths } from '../../../src/shared/stores/drafts.ts';
-import { pinnedToasts, toast } from '../../../src/shared/ui/toast.ts';
+import { pinnedToasts, toast } from '../../../src/shared/ui/overlays/toast.ts';
 import { button, fill, OPEN, PageBench, press, refusal, report, settle, textOf } from '../../page-bench.tsx';
 import { finishedJob } from '../../shared/jobs/finished-job.ts';
 import { heldJob } from '../../shared/jobs/held-job.ts';

@@ -9,7 +9,7 @@ import { CopyDialog, type CopyDialogProps } from '../../../src/pages/tree/node/c
 import { drafts } from '../../../src/shared/stores/drafts.ts';
 import { TreeContext } from '../../../src/shared/stores/tree-context.ts';
 import { TreeStore } from '../../../src/shared/stores/tree-store.ts';
-import { toast } from '../../../src/shared/ui/toast.ts';
+import { toast } from '../../../src/shared/ui/overlays/toast.ts';
 import { button, fill, OPEN, PageBench, press, refusal, report, settle } from '../../page-bench.tsx';
 import { finishedJob } from '../../shared/jobs/finished-job.ts';
 import { nodeOf } from './node/nodes.ts';

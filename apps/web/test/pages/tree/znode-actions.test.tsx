@@ -13,7 +13,7 @@ import { actionOfKey } from '../../../src/pages/tree/tree-keys.ts';
 import type { NodeRow } from '../../../src/shared/stores/loaded-node.ts';
 import { TreeContext } from '../../../src/shared/stores/tree-context.ts';
 import { TreeStore } from '../../../src/shared/stores/tree-store.ts';
-import { showToast, toast } from '../../../src/shared/ui/toast.ts';
+import { showToast, toast } from '../../../src/shared/ui/overlays/toast.ts';
 import { OPEN, PageBench, press, refusal, report, settle } from '../../page-bench.tsx';
 import { nodeOf } from './node/nodes.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { boxAround, boxesOverlap, circleCrossesBox, isInside } from '../../../src/shared/ring/geometry.ts';
 import { type RingMember, ringLayout } from '../../../src/shared/ring/ring-layout.ts';
-import type { Size } from '../../../src/shared/ui/use-size.ts';
+import type { Size } from '../../../src/shared/ui/layout/use-size.ts';
 
 const measure = (text: string) => text.length * 7.2;
 

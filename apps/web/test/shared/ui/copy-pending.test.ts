@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { afterEach, expect, it, vi } from 'vitest';
-import { copyPendingText } from '../../../src/shared/ui/copy.ts';
-import { toast } from '../../../src/shared/ui/toast.ts';
+import { copyPendingText } from '../../../src/shared/ui/output/copy.ts';
+import { toast } from '../../../src/shared/ui/overlays/toast.ts';
 
 afterEach(() => vi.restoreAllMocks());
 

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, render, screen } from '@testing-library/react';
 import { afterEach, describe, expect, it } from 'vitest';
-import { Diff } from '../../../src/shared/ui/diff.tsx';
+import { Diff } from '../../../src/shared/ui/text/diff.tsx';
 
 function shown(before: string, after: string): HTMLElement {
   const { container } = render(<Diff {...{ before, after }} beforeLabel="before" afterLabel="after" />);

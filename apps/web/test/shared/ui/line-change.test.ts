@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { changedPart } from '../../../src/shared/ui/line-change.tsx';
+import { changedPart } from '../../../src/shared/ui/text/line-change.tsx';
 
 it('loses no character of either line when it splits off their common ends', async () => {
   const text = fc.string({ unit: fc.constantFrom('db-old', '.', ' ', '1', '库', '😀', '\r') });

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { afterEach, describe, expect, it } from 'vitest';
 import { type StreamLink, streamStore } from '../../../src/shared/stores/stream-store.ts';
-import { loadModule } from '../../../src/shared/ui/load-module.ts';
+import { loadModule } from '../../../src/shared/ui/loading/load-module.ts';
 
 const before = streamStore.get();
 afterEach(() => streamStore.set(before));

@@ -3,9 +3,9 @@ import { cleanup, render, screen } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { useState } from 'react';
 import { afterEach, describe, expect, it } from 'vitest';
-import { Dialog } from '../../../src/shared/ui/dialog.tsx';
-import { ContextMenu, Menu } from '../../../src/shared/ui/menu.tsx';
-import { Tabs } from '../../../src/shared/ui/tabs.tsx';
+import { Tabs } from '../../../src/shared/ui/controls/tabs.tsx';
+import { Dialog } from '../../../src/shared/ui/overlays/dialog.tsx';
+import { ContextMenu, Menu } from '../../../src/shared/ui/overlays/menu.tsx';
 
 afterEach(cleanup);
 

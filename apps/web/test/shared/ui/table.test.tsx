@@ -2,6 +2,7 @@
 import { cleanup, fireEvent, render, screen } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { afterEach, describe, expect, it, vi } from 'vitest';
+import { HEIGHT_PX_MAX } from '../../../src/shared/ui/layout/use-row-window.ts';
 import { LongTable } from '../../../src/shared/ui/table/long-table.tsx';
 import {
   type Column,
@@ -9,7 +10,6 @@ import {
   Table,
   type TableProps,
 } from '../../../src/shared/ui/table/table.tsx';
-import { HEIGHT_PX_MAX } from '../../../src/shared/ui/use-row-window.ts';
 
 interface Node {
   readonly name: string;

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { cleanup, fireEvent, render, screen } from '@testing-library/react';
 import { afterEach, expect, it, vi } from 'vitest';
-import { TypedAhead } from '../../../src/shared/ui/typed-ahead.tsx';
+import { TypedAhead } from '../../../src/shared/ui/keyboard/typed-ahead.tsx';
 
 afterEach(cleanup);
 

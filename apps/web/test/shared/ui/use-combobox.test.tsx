@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 import { fireEvent, render } from '@testing-library/react';
 import { expect, it } from 'vitest';
-import { useCombobox } from '../../../src/shared/ui/use-combobox.ts';
+import { useCombobox } from '../../../src/shared/ui/controls/use-combobox.ts';
 
 it('the arrow keys of a combobox wrap around its rows, and Enter picks the row at the cursor', () => {
   const picked: string[] = [];

@@ -2,7 +2,7 @@
 import { renderHook } from '@testing-library/react';
 import { useLayoutEffect } from 'react';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { useTextMeasurer } from '../../../src/shared/ui/use-text-measurer.ts';
+import { useTextMeasurer } from '../../../src/shared/ui/layout/use-text-measurer.ts';
 
 it('measures a text again if its font loads right after the first render', () => {
   let width = 10;

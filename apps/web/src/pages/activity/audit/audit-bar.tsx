@@ -5,10 +5,10 @@ import { checkAuditMutation } from '../../../shared/api/audit.ts';
 import { useSubmit } from '../../../shared/api/use-submit.ts';
 import { pageUser } from '../../../shared/browser-storage.ts';
 import { useFaultText } from '../../../shared/i18n/language.ts';
-import { Button, SegmentedControl } from '../../../shared/ui/button.tsx';
-import { Dialog, DialogActions, dialogCss } from '../../../shared/ui/dialog.tsx';
-import { Field } from '../../../shared/ui/field.tsx';
-import { showToast } from '../../../shared/ui/toast.ts';
+import { Button, SegmentedControl } from '../../../shared/ui/controls/button.tsx';
+import { Field } from '../../../shared/ui/controls/field.tsx';
+import { Dialog, DialogActions, dialogCss } from '../../../shared/ui/overlays/dialog.tsx';
+import { showToast } from '../../../shared/ui/overlays/toast.ts';
 import { type ActivitySearch, AUDIT_KINDS } from '../../../shared/url/activity-search.ts';
 import type { FeedAddress } from '../feed-address.ts';
 

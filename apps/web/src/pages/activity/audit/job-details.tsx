@@ -7,7 +7,7 @@ import { JobReport } from '../../../shared/jobs/job-report.tsx';
 import { hasPlan, isPreview } from '../../../shared/jobs/plan-counts.ts';
 import { PlanView } from '../../../shared/jobs/plan-view.tsx';
 import { useJobResults } from '../../../shared/jobs/use-job.ts';
-import { FaultNote } from '../../../shared/ui/fault-note.tsx';
+import { FaultNote } from '../../../shared/ui/notes/fault-note.tsx';
 
 /** Shows a job's progress and buttons, and its plan or its results. */
 export function JobDetails({ job }: { readonly job: JobView }) {

@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from 'react';
-import { SegmentedControl } from '../../../shared/ui/button.tsx';
-import { Checkbox, Field, type FieldProps, Select } from '../../../shared/ui/field.tsx';
-import { Pane } from '../../../shared/ui/pane.tsx';
+import { SegmentedControl } from '../../../shared/ui/controls/button.tsx';
+import { Checkbox, Field, type FieldProps, Select } from '../../../shared/ui/controls/field.tsx';
+import { Pane } from '../../../shared/ui/layout/pane.tsx';
 import { type EnsembleSearch, MEMBER_CHANGES } from '../../../shared/url/page-search.ts';
 import { useMembersTexts } from './en.ts';
 import css from './members.module.css';

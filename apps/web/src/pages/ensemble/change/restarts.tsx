@@ -1,7 +1,7 @@
 import { useShortenNames } from '../../../shared/stores/member-names.ts';
 import { useStream } from '../../../shared/stores/stream-store.ts';
-import { Button } from '../../../shared/ui/button.tsx';
-import { VisibilityLink } from '../../../shared/ui/visibility-link.tsx';
+import { Button } from '../../../shared/ui/controls/button.tsx';
+import { VisibilityLink } from '../../../shared/ui/links/visibility-link.tsx';
 import type { EnsembleSearch } from '../../../shared/url/page-search.ts';
 import { useMembersTexts } from './en.ts';
 import type { MemberStates } from './member-states.ts';

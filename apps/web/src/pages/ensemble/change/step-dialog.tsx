@@ -1,9 +1,9 @@
 import { changeMembersMutation } from '../../../shared/api/members.ts';
 import { useSubmit } from '../../../shared/api/use-submit.ts';
 import { GuardFields, useGuardDraftFor } from '../../../shared/guard/guard-fields.tsx';
-import { Dialog, DialogActions, dialogCss } from '../../../shared/ui/dialog.tsx';
-import { FaultNote } from '../../../shared/ui/fault-note.tsx';
-import { IntentButton } from '../../../shared/ui/intent-button.tsx';
+import { IntentButton } from '../../../shared/ui/controls/intent-button.tsx';
+import { FaultNote } from '../../../shared/ui/notes/fault-note.tsx';
+import { Dialog, DialogActions, dialogCss } from '../../../shared/ui/overlays/dialog.tsx';
 import { useMembersTexts } from './en.ts';
 import { QuorumMarginsNote } from './margins.tsx';
 import type { ReconfigStep } from './plan.ts';

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { Copyable } from '../../../shared/health/finding-parts.tsx';
 import { useRightDisabledReason } from '../../../shared/stores/disabled-reason.ts';
-import { Button } from '../../../shared/ui/button.tsx';
+import { Button } from '../../../shared/ui/controls/button.tsx';
 import { useMembersTexts } from './en.ts';
 import { Outlook } from './margins.tsx';
 import type { MemberStates } from './member-states.ts';

@@ -4,7 +4,7 @@ import { useControlTexts } from '../../../shared/control/en.ts';
 import { listMemberControls, type MemberControl } from '../../../shared/control/member-controls.ts';
 import type { useControl } from '../../../shared/control/use-control.ts';
 import { isLeadingMember } from '../../../shared/member/appearance.ts';
-import { Menu } from '../../../shared/ui/menu.tsx';
+import { Menu } from '../../../shared/ui/overlays/menu.tsx';
 
 interface MemberActionsProps {
   readonly ensemble: EnsembleView;

@@ -11,7 +11,7 @@ import { windowOfPage } from '../../../shared/charts/time-window.ts';
 import { latencyMetricOf, pageOfMember, useLastHourError } from '../../../shared/charts/trend.ts';
 import { valueText } from '../../../shared/charts/value-text.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
-import { ErrorNote } from '../../../shared/ui/fault-note.tsx';
+import { ErrorNote } from '../../../shared/ui/notes/fault-note.tsx';
 import { UnknownValue } from '../../../shared/ui/table/table.tsx';
 import { useEnsembleTexts } from '../en.ts';
 import { currentValue } from '../member-trends.tsx';

@@ -6,8 +6,8 @@ import { useBlockedCommands } from '../../../shared/four-letter/use-blocked-comm
 import { currentEnsemble } from '../../../shared/http/address.ts';
 import { isUnobserved } from '../../../shared/member/appearance.ts';
 import { useShortenNames } from '../../../shared/stores/member-names.ts';
-import { FaultNote } from '../../../shared/ui/fault-note.tsx';
-import { Pane } from '../../../shared/ui/pane.tsx';
+import { Pane } from '../../../shared/ui/layout/pane.tsx';
+import { FaultNote } from '../../../shared/ui/notes/fault-note.tsx';
 import type { EnsembleSearch } from '../../../shared/url/page-search.ts';
 import { useEnsembleTexts } from '../en.ts';
 import css from './details.module.css';

@@ -4,7 +4,7 @@ import type { SingleEntry } from '../../../shared/activity/entry-line.ts';
 import { EventSummary } from '../../../shared/activity/latest-list.tsx';
 import { useLatestEvents } from '../../../shared/activity/use-latest-events.ts';
 import { formatMonthDay, formatTime, formatTimestamp } from '../../../shared/i18n/format.ts';
-import { ErrorNote } from '../../../shared/ui/fault-note.tsx';
+import { ErrorNote } from '../../../shared/ui/notes/fault-note.tsx';
 import { useEnsembleTexts } from '../en.ts';
 import css from './details.module.css';
 

@@ -6,7 +6,7 @@ import { currentEnsemble } from '../../../shared/http/address.ts';
 import { formatCount } from '../../../shared/i18n/format.ts';
 import { spanText } from '../../../shared/i18n/span-text.ts';
 import { isLeadingMember } from '../../../shared/member/appearance.ts';
-import { Fact, Facts } from '../../../shared/ui/facts.tsx';
+import { Fact, Facts } from '../../../shared/ui/layout/facts.tsx';
 import { useEnsembleTexts } from '../en.ts';
 import { recentTime } from './member-events.tsx';
 

@@ -5,8 +5,8 @@ import { useShortText, useSpanText } from '../../../shared/health/finding-parts.
 import { isPendingProblem } from '../../../shared/health/findings.ts';
 import { currentEnsemble } from '../../../shared/http/address.ts';
 import { useClockValue } from '../../../shared/stores/clock.ts';
-import { Pane } from '../../../shared/ui/pane.tsx';
-import { StatusIcon } from '../../../shared/ui/status.tsx';
+import { Pane } from '../../../shared/ui/layout/pane.tsx';
+import { StatusIcon } from '../../../shared/ui/notes/status.tsx';
 import css from './attention.module.css';
 import { useAttentionTexts } from './en.ts';
 

@@ -3,7 +3,7 @@ import { ChevronRight } from 'lucide-react';
 import { memo } from 'react';
 import { formatInteger } from '../../../shared/i18n/plural.ts';
 import { shortPath } from '../../../shared/path.ts';
-import { StatusIcon } from '../../../shared/ui/status.tsx';
+import { StatusIcon } from '../../../shared/ui/notes/status.tsx';
 import { pageOf } from '../describe.ts';
 import { useOverviewTexts } from '../en.ts';
 import type { TreeProblem } from '../tree-problem.ts';

@@ -1,6 +1,6 @@
 import { formatTime } from '../../../shared/i18n/format.ts';
-import { ZnodeName } from '../../../shared/ui/name.tsx';
-import { ZnodeLink } from '../../../shared/ui/znode-link.tsx';
+import { ZnodeLink } from '../../../shared/ui/links/znode-link.tsx';
+import { ZnodeName } from '../../../shared/ui/text/name.tsx';
 import { useOverviewTexts } from '../en.ts';
 import css from './drawing.module.css';
 

@@ -2,7 +2,7 @@ import { PAGE_ROWS } from '@vivarium/contract';
 import { isWithin, parentOf, pathsFromRoot } from '../../../shared/path.ts';
 import { createStore } from '../../../shared/store.ts';
 import type { TreeStore } from '../../../shared/stores/tree-store.ts';
-import type { Size } from '../../../shared/ui/use-size.ts';
+import type { Size } from '../../../shared/ui/layout/use-size.ts';
 import { type Branch, type BranchSource, canOpen, treeOf } from './branches.ts';
 import {
   heightOf,

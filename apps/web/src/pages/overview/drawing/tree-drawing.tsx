@@ -4,7 +4,7 @@ import type { OutlineView } from '@vivarium/contract';
 import { type KeyboardEvent, type ReactNode, type SyntheticEvent, useEffect, useState } from 'react';
 import { currentEnsemble } from '../../../shared/http/address.ts';
 import { useStore } from '../../../shared/store.ts';
-import { useSize } from '../../../shared/ui/use-size.ts';
+import { useSize } from '../../../shared/ui/layout/use-size.ts';
 import { useOverviewTexts } from '../en.ts';
 import { type TreeProblem, worstFirst } from '../tree-problem.ts';
 import { BranchItem, Stem } from './branch-item.tsx';

@@ -1,7 +1,7 @@
 import type { OutlineView } from '@vivarium/contract';
 import { displayPath } from '../../../shared/path.ts';
+import { ZnodeLink } from '../../../shared/ui/links/znode-link.tsx';
 import { Table } from '../../../shared/ui/table/table.tsx';
-import { ZnodeLink } from '../../../shared/ui/znode-link.tsx';
 import { useEventTexts } from './en.ts';
 
 export interface BusiestPathsProps {

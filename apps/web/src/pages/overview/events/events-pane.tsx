@@ -2,10 +2,10 @@ import type { OutlineView } from '@vivarium/contract';
 import { useState } from 'react';
 import { LatestList } from '../../../shared/activity/latest-list.tsx';
 import { useTranslate } from '../../../shared/i18n/language.ts';
-import { SegmentedControl } from '../../../shared/ui/button.tsx';
-import { LazyBoundary } from '../../../shared/ui/lazy-boundary.tsx';
-import { lazyComponent } from '../../../shared/ui/lazy-component.tsx';
-import { Pane } from '../../../shared/ui/pane.tsx';
+import { SegmentedControl } from '../../../shared/ui/controls/button.tsx';
+import { Pane } from '../../../shared/ui/layout/pane.tsx';
+import { LazyBoundary } from '../../../shared/ui/loading/lazy-boundary.tsx';
+import { lazyComponent } from '../../../shared/ui/loading/lazy-component.tsx';
 import { useEventTexts } from './en.ts';
 import css from './events.module.css';
 

@@ -1,6 +1,6 @@
 import type { Scope } from '../../../shared/jobs/scope.ts';
 import { createStore } from '../../../shared/store.ts';
-import type { PopupPosition } from '../../../shared/ui/popup.tsx';
+import type { PopupPosition } from '../../../shared/ui/overlays/popup.tsx';
 import type { CopyDialogProps } from '../node/copy-dialog.tsx';
 import type { Template } from '../node/template.ts';
 import { selectionStore } from '../selection/selected.ts';

@@ -1,8 +1,8 @@
 import { useTranslate } from '../../../shared/i18n/language.ts';
 import { sourceHas } from '../../../shared/source.ts';
 import { useRightDisabledReason } from '../../../shared/stores/disabled-reason.ts';
-import { copyText } from '../../../shared/ui/copy.ts';
-import { showToast } from '../../../shared/ui/toast.ts';
+import { copyText } from '../../../shared/ui/output/copy.ts';
+import { showToast } from '../../../shared/ui/overlays/toast.ts';
 import { useNodeTexts } from '../en.ts';
 import { selectionStore } from '../selection/selected.ts';
 import { EMPTY_SELECTION, isInCharge, scopeOfSelection, scopeOfZnode } from '../selection/selection.ts';

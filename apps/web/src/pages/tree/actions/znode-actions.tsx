@@ -4,8 +4,8 @@ import { isWithin, parentOf, toAbsolutePath } from '../../../shared/path.ts';
 import { useStore } from '../../../shared/store.ts';
 import { changeEmitter } from '../../../shared/stores/changes.ts';
 import { useTree } from '../../../shared/stores/tree-context.ts';
-import { LazyBoundary } from '../../../shared/ui/lazy-boundary.tsx';
-import { lazyComponent } from '../../../shared/ui/lazy-component.tsx';
+import { LazyBoundary } from '../../../shared/ui/loading/lazy-boundary.tsx';
+import { lazyComponent } from '../../../shared/ui/loading/lazy-component.tsx';
 import { leaveSelection, selectionStore, setSelection, steppedTo } from '../selection/selected.ts';
 import { EMPTY_SELECTION, withRows } from '../selection/selection.ts';
 import {

@@ -13,12 +13,12 @@ import { displayPath, joinPath, nameOf, parentOf } from '../../../shared/path.ts
 import { registrationInName } from '../../../shared/registration.ts';
 import { cellsOf } from '../../../shared/sibling-labels.ts';
 import { useStore } from '../../../shared/store.ts';
-import { focusAfter } from '../../../shared/ui/navigation-focus.ts';
-import { SiblingName } from '../../../shared/ui/sibling-name.tsx';
+import { focusAfter } from '../../../shared/ui/keyboard/navigation-focus.ts';
+import { useIsPhone } from '../../../shared/ui/layout/use-is-phone.ts';
+import { showToast } from '../../../shared/ui/overlays/toast.ts';
 import type { PagedRows } from '../../../shared/ui/table/long-table.tsx';
 import { pathOf, useHeldRows } from '../../../shared/ui/table/use-held-rows.ts';
-import { showToast } from '../../../shared/ui/toast.ts';
-import { useIsPhone } from '../../../shared/ui/use-is-phone.ts';
+import { SiblingName } from '../../../shared/ui/text/sibling-name.tsx';
 import { CHILD_COLUMNS } from '../../../shared/url/tree-search.ts';
 import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
 import { finishedWrites } from '../actions/pending-action.ts';

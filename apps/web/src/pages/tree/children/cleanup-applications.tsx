@@ -1,6 +1,6 @@
 import type { JobItem } from '@vivarium/contract';
 import { escapeInvisible } from '../../../shared/path.ts';
-import { dialogCss } from '../../../shared/ui/dialog.tsx';
+import { dialogCss } from '../../../shared/ui/overlays/dialog.tsx';
 import css from './children.module.css';
 import { useChildrenTexts } from './en.ts';
 

@@ -2,7 +2,7 @@ import type { JobItem } from '@vivarium/contract';
 import { bytesOfBase64 } from '../../../shared/http/bytes.ts';
 import { escapeInvisible } from '../../../shared/path.ts';
 import { useNode } from '../../../shared/stores/use-node.ts';
-import { ZnodeName } from '../../../shared/ui/name.tsx';
+import { ZnodeName } from '../../../shared/ui/text/name.tsx';
 import css from './children.module.css';
 import { useChildrenTexts } from './en.ts';
 

@@ -1,10 +1,10 @@
 import type { ChildFilter } from '@vivarium/contract';
 import { ListFilter, X } from 'lucide-react';
 import { useEffect, useState } from 'react';
-import { Button } from '../../../shared/ui/button.tsx';
-import { SearchField } from '../../../shared/ui/field.tsx';
-import { Menu } from '../../../shared/ui/menu.tsx';
-import { getTypingDelay } from '../../../shared/ui/typing-delay.ts';
+import { Button } from '../../../shared/ui/controls/button.tsx';
+import { SearchField } from '../../../shared/ui/controls/field.tsx';
+import { getTypingDelay } from '../../../shared/ui/keyboard/typing-delay.ts';
+import { Menu } from '../../../shared/ui/overlays/menu.tsx';
 import type { TreeSearch } from '../../../shared/url/tree-search.ts';
 import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
 import css from './children.module.css';

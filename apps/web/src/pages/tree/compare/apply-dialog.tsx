@@ -10,7 +10,7 @@ import { usePreview } from '../../../shared/jobs/use-preview.ts';
 import { useTypedName } from '../../../shared/jobs/use-typed-name.tsx';
 import { escapeInvisible } from '../../../shared/path.ts';
 import { useEnsembleLabel } from '../../../shared/stores/use-ensemble-label.ts';
-import { Checkbox } from '../../../shared/ui/field.tsx';
+import { Checkbox } from '../../../shared/ui/controls/field.tsx';
 import type { ComparisonSides } from './compare-form.tsx';
 import { useCompareTexts } from './en.ts';
 

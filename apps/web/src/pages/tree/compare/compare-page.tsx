@@ -9,11 +9,11 @@ import { useJob, useJobItems, useJobSubmit } from '../../../shared/jobs/use-job.
 import { useStore } from '../../../shared/store.ts';
 import { editedPaths } from '../../../shared/stores/drafts.ts';
 import { useStream } from '../../../shared/stores/stream-store.ts';
-import { FaultNote } from '../../../shared/ui/fault-note.tsx';
-import { Details, ListPage } from '../../../shared/ui/list-page.tsx';
-import { Heading } from '../../../shared/ui/page-heading.tsx';
-import { usePageTitle } from '../../../shared/ui/page-title.ts';
-import { Pane } from '../../../shared/ui/pane.tsx';
+import { Details, ListPage } from '../../../shared/ui/layout/list-page.tsx';
+import { Heading } from '../../../shared/ui/layout/page-heading.tsx';
+import { usePageTitle } from '../../../shared/ui/layout/page-title.ts';
+import { Pane } from '../../../shared/ui/layout/pane.tsx';
+import { FaultNote } from '../../../shared/ui/notes/fault-note.tsx';
 import type { CompareSearch } from '../../../shared/url/compare-search.ts';
 import { TextFilter } from '../children/filter-bar.tsx';
 import { SaveBar } from '../save/save-bar.tsx';

@@ -12,7 +12,7 @@ import { titlePath } from '../../../shared/jobs/scope.ts';
 import { useJobEnd } from '../../../shared/jobs/use-job.ts';
 import { usePlanJob } from '../../../shared/jobs/use-plan-job.ts';
 import { usePreview } from '../../../shared/jobs/use-preview.ts';
-import { Checkbox } from '../../../shared/ui/field.tsx';
+import { Checkbox } from '../../../shared/ui/controls/field.tsx';
 import { useNodeTexts } from '../en.ts';
 
 /** Whether the server has refused an ACL that would lock someone out. The user may override that. */

@@ -4,8 +4,8 @@ import { useRef } from 'react';
 import { flushSync } from 'react-dom';
 import { ALL_PERMS, aclText, hasPassword, PERMS } from '../../../shared/perms.ts';
 import { useKeeperRelease } from '../../../shared/stores/keeper.ts';
-import { Button, IconButton } from '../../../shared/ui/button.tsx';
-import { Checkbox } from '../../../shared/ui/field.tsx';
+import { Button, IconButton } from '../../../shared/ui/controls/button.tsx';
+import { Checkbox } from '../../../shared/ui/controls/field.tsx';
 import { useNodeTexts } from '../en.ts';
 import css from './node.module.css';
 

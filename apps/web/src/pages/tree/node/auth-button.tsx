@@ -2,9 +2,9 @@ import type { AclView } from '@vivarium/contract';
 import { KeyRound } from 'lucide-react';
 import { useState } from 'react';
 import { useRightDisabledReason } from '../../../shared/stores/disabled-reason.ts';
-import { Button } from '../../../shared/ui/button.tsx';
-import { LazyBoundary } from '../../../shared/ui/lazy-boundary.tsx';
-import { lazyComponent } from '../../../shared/ui/lazy-component.tsx';
+import { Button } from '../../../shared/ui/controls/button.tsx';
+import { LazyBoundary } from '../../../shared/ui/loading/lazy-boundary.tsx';
+import { lazyComponent } from '../../../shared/ui/loading/lazy-component.tsx';
 import { useNodeTexts } from '../en.ts';
 
 const AuthDialog = lazyComponent(async () => (await import('./auth-dialog.tsx')).AuthDialog);

@@ -2,12 +2,12 @@ import { useState } from 'react';
 import { authenticateMutation } from '../../../shared/api/identity.ts';
 import { useSubmit } from '../../../shared/api/use-submit.ts';
 import { changeEmitter } from '../../../shared/stores/changes.ts';
-import { Button } from '../../../shared/ui/button.tsx';
-import { dialogCss as css, Dialog, DialogActions } from '../../../shared/ui/dialog.tsx';
-import { FaultNote } from '../../../shared/ui/fault-note.tsx';
-import { Field } from '../../../shared/ui/field.tsx';
-import { Form } from '../../../shared/ui/form.tsx';
-import { showDoneToast } from '../../../shared/ui/toast.ts';
+import { Button } from '../../../shared/ui/controls/button.tsx';
+import { Field } from '../../../shared/ui/controls/field.tsx';
+import { Form } from '../../../shared/ui/controls/form.tsx';
+import { FaultNote } from '../../../shared/ui/notes/fault-note.tsx';
+import { dialogCss as css, Dialog, DialogActions } from '../../../shared/ui/overlays/dialog.tsx';
+import { showDoneToast } from '../../../shared/ui/overlays/toast.ts';
 import { useNodeTexts } from '../en.ts';
 
 export interface AuthDialogProps {

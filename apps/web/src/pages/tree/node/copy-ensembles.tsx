@@ -4,8 +4,8 @@ import { useEnsembles } from '../../../shared/ensembles/use-ensembles.ts';
 import { currentEnsemble, pageAddress } from '../../../shared/http/address.ts';
 import { titlePath } from '../../../shared/jobs/scope.ts';
 import { escapeInvisible } from '../../../shared/path.ts';
-import { dialogCss as css } from '../../../shared/ui/dialog.tsx';
-import { Select } from '../../../shared/ui/field.tsx';
+import { Select } from '../../../shared/ui/controls/field.tsx';
+import { dialogCss as css } from '../../../shared/ui/overlays/dialog.tsx';
 import { useNodeTexts } from '../en.ts';
 
 /**

@@ -1,8 +1,8 @@
 import { type AclView, type InheritedAcl, maskDigests } from '@vivarium/contract';
 import { escapeInvisible } from '../../../shared/path.ts';
 import { aclText } from '../../../shared/perms.ts';
-import { Button } from '../../../shared/ui/button.tsx';
-import { dialogCss } from '../../../shared/ui/dialog.tsx';
+import { Button } from '../../../shared/ui/controls/button.tsx';
+import { dialogCss } from '../../../shared/ui/overlays/dialog.tsx';
 import { useNodeTexts } from '../en.ts';
 import { AclRows } from './acl-rows.tsx';
 import css from './node.module.css';

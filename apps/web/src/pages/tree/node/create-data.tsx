@@ -1,7 +1,7 @@
 import type { ValueProblem } from '@vivarium/values';
 import { type KeyboardEvent, useRef, useState } from 'react';
 import { escapeInvisible } from '../../../shared/path.ts';
-import { Button } from '../../../shared/ui/button.tsx';
+import { Button } from '../../../shared/ui/controls/button.tsx';
 import { useNodeTexts } from '../en.ts';
 import { indentOnTab } from './indent.ts';
 import { useValueTexts } from './value/en.ts';

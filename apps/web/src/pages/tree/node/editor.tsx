@@ -12,9 +12,9 @@ import { type KeyboardEvent, useEffect, useLayoutEffect, useMemo, useReducer, us
 import { useUnlockPrompt } from '../../../shared/guard/unlock-step.ts';
 import { useWriteDisabledReason } from '../../../shared/stores/disabled-reason.ts';
 import { drafts } from '../../../shared/stores/drafts.ts';
-import { Button } from '../../../shared/ui/button.tsx';
-import { isFocusLost } from '../../../shared/ui/keep-focus.ts';
-import { LazyBoundary } from '../../../shared/ui/lazy-boundary.tsx';
+import { Button } from '../../../shared/ui/controls/button.tsx';
+import { isFocusLost } from '../../../shared/ui/keyboard/keep-focus.ts';
+import { LazyBoundary } from '../../../shared/ui/loading/lazy-boundary.tsx';
 import { useNodeTexts } from '../en.ts';
 import { ConflictView } from '../save/conflict-view.tsx';
 import { saveRequest } from '../save/save-state.ts';

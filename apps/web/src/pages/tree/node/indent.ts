@@ -1,5 +1,5 @@
 import type { KeyboardEvent } from 'react';
-import { typeInto } from '../../../shared/ui/type-into.ts';
+import { typeInto } from '../../../shared/ui/keyboard/type-into.ts';
 
 /** Returns what one level of indentation is in a text: a tab, four blanks or, by default, two. */
 export function indentUnitOf(text: string): string {

@@ -1,7 +1,7 @@
 import { type KeyboardEvent, type MouseEvent, type ReactNode, useCallback, useRef } from 'react';
 import { displayPath } from '../../../shared/path.ts';
-import { copyText } from '../../../shared/ui/copy.ts';
-import { showErrorToast } from '../../../shared/ui/toast.ts';
+import { copyText } from '../../../shared/ui/output/copy.ts';
+import { showErrorToast } from '../../../shared/ui/overlays/toast.ts';
 import { useNodeTexts } from '../en.ts';
 import { isSaveKey } from '../sheet/cell-input.tsx';
 import { type EarlyInput, passOnEarlyInput, resumeEarlyInput } from './early-input.ts';

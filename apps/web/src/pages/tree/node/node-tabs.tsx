@@ -6,7 +6,7 @@ import { useStore } from '../../../shared/store.ts';
 import { aclDrafts } from '../../../shared/stores/acl-drafts.ts';
 import { drafts } from '../../../shared/stores/drafts.ts';
 import { useZnode } from '../../../shared/stores/znodes.ts';
-import { Tabs } from '../../../shared/ui/tabs.tsx';
+import { Tabs } from '../../../shared/ui/controls/tabs.tsx';
 import { TABS, type Tab } from '../../../shared/url/tree-search.ts';
 import { useTreeGo, useTreeParam } from '../../../shared/url/use-tree-params.ts';
 import { ChildrenTab } from '../children/children-tab.tsx';

@@ -7,12 +7,12 @@ import { GuardFields, useGuardDraftFor } from '../../../shared/guard/guard-field
 import { formatBytes, formatCount } from '../../../shared/i18n/format.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
 import { escapeInvisible } from '../../../shared/path.ts';
-import { Button } from '../../../shared/ui/button.tsx';
-import { dialogCss } from '../../../shared/ui/dialog.tsx';
-import { FaultNote } from '../../../shared/ui/fault-note.tsx';
-import { Field } from '../../../shared/ui/field.tsx';
-import { Form } from '../../../shared/ui/form.tsx';
-import { showDoneToast } from '../../../shared/ui/toast.ts';
+import { Button } from '../../../shared/ui/controls/button.tsx';
+import { Field } from '../../../shared/ui/controls/field.tsx';
+import { Form } from '../../../shared/ui/controls/form.tsx';
+import { FaultNote } from '../../../shared/ui/notes/fault-note.tsx';
+import { dialogCss } from '../../../shared/ui/overlays/dialog.tsx';
+import { showDoneToast } from '../../../shared/ui/overlays/toast.ts';
 import { useNodeTexts } from '../en.ts';
 import css from './node.module.css';
 import { FailedSheet, Sheet } from './sheet.tsx';

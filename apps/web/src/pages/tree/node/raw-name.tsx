@@ -1,6 +1,6 @@
 import { bytesOfText } from '../../../shared/http/bytes.ts';
 import { nameOf } from '../../../shared/path.ts';
-import { dialogCss } from '../../../shared/ui/dialog.tsx';
+import { dialogCss } from '../../../shared/ui/overlays/dialog.tsx';
 import { useNodeTexts } from '../en.ts';
 
 /** Shows a name's bytes in hex if it has spaces or is not printable ASCII, because it could look like another name. */

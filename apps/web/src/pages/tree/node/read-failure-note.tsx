@@ -5,8 +5,8 @@ import { nearestAncestorQuery, nodeAccessQuery } from '../../../shared/api/tree.
 import { currentEnsemble } from '../../../shared/http/address.ts';
 import { displayPath, nameOf, parentOf, shortPath } from '../../../shared/path.ts';
 import { sourceHas } from '../../../shared/source.ts';
-import { Button, buttonClass } from '../../../shared/ui/button.tsx';
-import { FaultNote } from '../../../shared/ui/fault-note.tsx';
+import { Button, buttonClass } from '../../../shared/ui/controls/button.tsx';
+import { FaultNote } from '../../../shared/ui/notes/fault-note.tsx';
 import { useNodeTexts } from '../en.ts';
 import { Identities } from './acl-tab.tsx';
 import { AclTable } from './acl-table.tsx';

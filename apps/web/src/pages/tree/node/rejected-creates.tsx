@@ -1,7 +1,7 @@
 import type { Fault } from '@vivarium/contract';
 import { useFaultText } from '../../../shared/i18n/language.ts';
 import { escapeInvisible } from '../../../shared/path.ts';
-import { Button } from '../../../shared/ui/button.tsx';
+import { Button } from '../../../shared/ui/controls/button.tsx';
 import { useNodeTexts } from '../en.ts';
 import type { LoadedFile } from './value/files.tsx';
 

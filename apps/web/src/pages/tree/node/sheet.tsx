@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { ErrorNote } from '../../../shared/ui/fault-note.tsx';
+import { ErrorNote } from '../../../shared/ui/notes/fault-note.tsx';
 import { useNodeTexts } from '../en.ts';
 import css from './node.module.css';
 

@@ -8,7 +8,7 @@ import { ownerKind } from '../../../shared/owner-kind.ts';
 import { sourceHas } from '../../../shared/source.ts';
 import { useServerNowMs } from '../../../shared/stores/clock.ts';
 import { useIsKeeper } from '../../../shared/stores/keeper.ts';
-import { Fact, Facts } from '../../../shared/ui/facts.tsx';
+import { Fact, Facts } from '../../../shared/ui/layout/facts.tsx';
 import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
 import { counterOfHex, epochOfHex } from '../../../shared/zxid.ts';
 import { useNodeTexts } from '../en.ts';

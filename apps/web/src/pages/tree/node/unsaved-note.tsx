@@ -3,7 +3,7 @@ import { faultOf } from '../../../shared/http/fault.ts';
 import type { Scope } from '../../../shared/jobs/scope.ts';
 import { displayPath, isWithin, joinPath, pathsFromRoot } from '../../../shared/path.ts';
 import { drafts, useDrafts } from '../../../shared/stores/drafts.ts';
-import { Button } from '../../../shared/ui/button.tsx';
+import { Button } from '../../../shared/ui/controls/button.tsx';
 import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
 import { useNodeTexts } from '../en.ts';
 import { saveRequest } from '../save/save-state.ts';

@@ -3,7 +3,7 @@ import { quotaQuery } from '../../../shared/api/quota.ts';
 import { nodeSessionsQuery } from '../../../shared/api/sessions.ts';
 import { sourceHas } from '../../../shared/source.ts';
 import { useCapability } from '../../../shared/stores/capabilities.ts';
-import { useIsPainted } from '../../../shared/ui/use-is-painted.ts';
+import { useIsPainted } from '../../../shared/ui/loading/use-is-painted.ts';
 import type { Tab } from '../../../shared/url/tree-search.ts';
 
 /**

@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { freshNodeSessionsQuery } from '../../../shared/api/sessions.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
 import { useIsKeeper } from '../../../shared/stores/keeper.ts';
-import { useIsPainted } from '../../../shared/ui/use-is-painted.ts';
+import { useIsPainted } from '../../../shared/ui/loading/use-is-painted.ts';
 import { useNodeTexts } from '../en.ts';
 
 /** Says how many sessions are known to be notified of a write of a znode's data. It is empty if none is known. */

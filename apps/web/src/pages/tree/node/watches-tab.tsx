@@ -3,7 +3,7 @@ import type { NodeView } from '@vivarium/contract';
 import { nodeSessionsQuery } from '../../../shared/api/sessions.ts';
 import { knowsAllWatches, WatchGaps } from '../../../shared/four-letter/watch-gaps.tsx';
 import { useSessionId } from '../../../shared/stores/session-ids.ts';
-import { Button } from '../../../shared/ui/button.tsx';
+import { Button } from '../../../shared/ui/controls/button.tsx';
 import { useNodeTexts } from '../en.ts';
 import css from './node.module.css';
 import { FailedSheet, Sheet } from './sheet.tsx';

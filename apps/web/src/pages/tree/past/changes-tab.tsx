@@ -1,9 +1,9 @@
 import type { UseQueryResult } from '@tanstack/react-query';
 import type { PastChanges } from '@vivarium/contract';
 import { escapeInvisible } from '../../../shared/path.ts';
-import { ZnodeName } from '../../../shared/ui/name.tsx';
+import { ZnodeLink } from '../../../shared/ui/links/znode-link.tsx';
 import { Table } from '../../../shared/ui/table/table.tsx';
-import { ZnodeLink } from '../../../shared/ui/znode-link.tsx';
+import { ZnodeName } from '../../../shared/ui/text/name.tsx';
 import { useNodeTexts } from '../en.ts';
 import { usePastTreeTexts } from './en.ts';
 

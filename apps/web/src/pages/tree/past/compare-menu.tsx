@@ -6,7 +6,7 @@ import { formatInputTime, formatTime } from '../../../shared/i18n/format.ts';
 import { momentOf } from '../../../shared/past/moment-of.ts';
 import { useLoggedSpan } from '../../../shared/past/use-logged-span.ts';
 import { streamStore } from '../../../shared/stores/stream-store.ts';
-import { Menu } from '../../../shared/ui/menu.tsx';
+import { Menu } from '../../../shared/ui/overlays/menu.tsx';
 import type { PastMoment } from '../../../shared/url/past-moment.ts';
 import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
 import { usePastTreeTexts } from './en.ts';

@@ -6,7 +6,7 @@ import { faultOf } from '../../../shared/http/fault.ts';
 import { formatTime } from '../../../shared/i18n/format.ts';
 import { useSessionId } from '../../../shared/stores/session-ids.ts';
 import { useNode } from '../../../shared/stores/use-node.ts';
-import { BROWSING_MS, useDebounced } from '../../../shared/ui/use-debounced.ts';
+import { BROWSING_MS, useDebounced } from '../../../shared/ui/loading/use-debounced.ts';
 import type { PastMoment } from '../../../shared/url/past-moment.ts';
 import { DataDiff } from '../../../shared/values/data-diff.tsx';
 import css from '../node/node.module.css';

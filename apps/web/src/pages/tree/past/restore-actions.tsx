@@ -6,7 +6,7 @@ import { ownerKind } from '../../../shared/owner-kind.ts';
 import { escapeInvisible, nameOf, shortPath } from '../../../shared/path.ts';
 import { sourceHas } from '../../../shared/source.ts';
 import { useWriteDisabledReason } from '../../../shared/stores/disabled-reason.ts';
-import { Button } from '../../../shared/ui/button.tsx';
+import { Button } from '../../../shared/ui/controls/button.tsx';
 import type { PastMoment } from '../../../shared/url/past-moment.ts';
 import css from '../selection/selection-bar.module.css';
 import { useCurrentNode } from './current-state-section.tsx';

@@ -13,7 +13,7 @@ import { titlePath } from '../../../shared/jobs/scope.ts';
 import { usePlanJob } from '../../../shared/jobs/use-plan-job.ts';
 import { usePreview } from '../../../shared/jobs/use-preview.ts';
 import { escapeInvisible, nameOf } from '../../../shared/path.ts';
-import { Field } from '../../../shared/ui/field.tsx';
+import { Field } from '../../../shared/ui/controls/field.tsx';
 import type { PastMoment } from '../../../shared/url/past-moment.ts';
 import { DataDiff } from '../../../shared/values/data-diff.tsx';
 import { momentText } from './compare-menu.tsx';

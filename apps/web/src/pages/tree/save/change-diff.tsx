@@ -2,7 +2,7 @@ import { bytesOfHex, layOutJson, patchJson } from '@vivarium/values';
 import { memo } from 'react';
 import { formatBytes } from '../../../shared/i18n/format.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
-import { Diff } from '../../../shared/ui/diff.tsx';
+import { Diff } from '../../../shared/ui/text/diff.tsx';
 import { DataDiff } from '../../../shared/values/data-diff.tsx';
 import { useNodeTexts } from '../en.ts';
 import { savesNull } from '../node/draft.ts';

@@ -1,7 +1,7 @@
 import { layOutJson } from '@vivarium/values';
 import { useEffect, useMemo, useState } from 'react';
 import { type Draft, drafts } from '../../../shared/stores/drafts.ts';
-import { Diff } from '../../../shared/ui/diff.tsx';
+import { Diff } from '../../../shared/ui/text/diff.tsx';
 import { useNodeTexts } from '../en.ts';
 import { ConflictView, type ConflictViewProps } from './conflict-view.tsx';
 import { keepDraft } from './conflicts.ts';

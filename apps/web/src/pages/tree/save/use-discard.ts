@@ -1,7 +1,7 @@
 import { UNDO_OFFER_MS } from '@vivarium/contract';
 import { displayPath, nameOf } from '../../../shared/path.ts';
 import { drafts } from '../../../shared/stores/drafts.ts';
-import { showToast } from '../../../shared/ui/toast.ts';
+import { showToast } from '../../../shared/ui/overlays/toast.ts';
 import { useNodeTexts } from '../en.ts';
 import { savingDrafts } from './save-state.ts';
 

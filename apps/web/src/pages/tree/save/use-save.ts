@@ -12,7 +12,7 @@ import { isHeld } from '../../../shared/jobs/job-labels.ts';
 import { useStore } from '../../../shared/store.ts';
 import { type DraftMap, useDrafts } from '../../../shared/stores/drafts.ts';
 import { useStream } from '../../../shared/stores/stream-store.ts';
-import { showToast } from '../../../shared/ui/toast.ts';
+import { showToast } from '../../../shared/ui/overlays/toast.ts';
 import { useConflictCount } from './conflicts.ts';
 import { useSaveTexts } from './en.ts';
 import { type PreparedChange, prepareChange } from './prepare-change.ts';

@@ -4,7 +4,7 @@ import { useState } from 'react';
 import { WriteButton } from '../../../shared/guard/write-button.tsx';
 import { formatTime } from '../../../shared/i18n/format.ts';
 import { ReplaceDialog } from '../../../shared/jobs/replace-dialog.tsx';
-import { Button } from '../../../shared/ui/button.tsx';
+import { Button } from '../../../shared/ui/controls/button.tsx';
 import { finishWrite } from '../actions/pending-action.ts';
 import { useSelection } from '../selection/selected.ts';
 import { EMPTY_SELECTION, hasPath, scopeOfSelection } from '../selection/selection.ts';

@@ -3,13 +3,13 @@ import { type ReactNode, useCallback, useEffect, useMemo, useState } from 'react
 import { fetchMatches } from '../../../shared/api/tree.ts';
 import { compareNames, displayPath, nameOf } from '../../../shared/path.ts';
 import { useStore } from '../../../shared/store.ts';
-import { HighlightedText } from '../../../shared/ui/highlighted-text.tsx';
-import { isFocusLost } from '../../../shared/ui/keep-focus.ts';
-import { focusAfter } from '../../../shared/ui/navigation-focus.ts';
+import { isFocusLost } from '../../../shared/ui/keyboard/keep-focus.ts';
+import { focusAfter } from '../../../shared/ui/keyboard/navigation-focus.ts';
+import { useIsPhone } from '../../../shared/ui/layout/use-is-phone.ts';
+import { ZnodeLink } from '../../../shared/ui/links/znode-link.tsx';
 import type { Sort } from '../../../shared/ui/table/types.ts';
 import { pathOf, useHeldRows } from '../../../shared/ui/table/use-held-rows.ts';
-import { useIsPhone } from '../../../shared/ui/use-is-phone.ts';
-import { ZnodeLink } from '../../../shared/ui/znode-link.tsx';
+import { HighlightedText } from '../../../shared/ui/text/highlighted-text.tsx';
 import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
 import { finishedWrites } from '../actions/pending-action.ts';
 import { useSelection } from '../selection/selected.ts';

@@ -4,7 +4,7 @@ import { largestNodesQuery } from '../../../shared/api/tree.ts';
 import { currentEnsemble } from '../../../shared/http/address.ts';
 import { formatBytes, formatCount } from '../../../shared/i18n/format.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
-import { RankingList } from '../../../shared/ui/ranking-list.tsx';
+import { RankingList } from '../../../shared/ui/layout/ranking-list.tsx';
 import { useSearchTexts } from './en.ts';
 import css from './search.module.css';
 

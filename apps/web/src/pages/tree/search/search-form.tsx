@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'react';
 import { toAbsolutePath } from '../../../shared/path.ts';
-import { Button, SegmentedControl } from '../../../shared/ui/button.tsx';
-import { Checkbox, Field } from '../../../shared/ui/field.tsx';
-import { Form } from '../../../shared/ui/form.tsx';
+import { Button, SegmentedControl } from '../../../shared/ui/controls/button.tsx';
+import { Checkbox, Field } from '../../../shared/ui/controls/field.tsx';
+import { Form } from '../../../shared/ui/controls/form.tsx';
 import type { SearchSearch } from '../../../shared/url/search-search.ts';
 import { useSearchTexts } from './en.ts';
 import { EVERY_NAME, QUERY_MAX } from './search-body.ts';

@@ -3,7 +3,7 @@ import { useMemo } from 'react';
 import { ItemList } from '../../../shared/jobs/item-list.tsx';
 import { JobProgress } from '../../../shared/jobs/job-progress.tsx';
 import { useJobItems } from '../../../shared/jobs/use-job.ts';
-import { Pane } from '../../../shared/ui/pane.tsx';
+import { Pane } from '../../../shared/ui/layout/pane.tsx';
 import { useSearchTexts } from './en.ts';
 import css from './search.module.css';
 

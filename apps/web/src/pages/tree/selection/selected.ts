@@ -1,6 +1,6 @@
 import { SELECTED_NAMES_MAX } from '@vivarium/contract';
 import { createStore, useStore } from '../../../shared/store.ts';
-import { showToast } from '../../../shared/ui/toast.ts';
+import { showToast } from '../../../shared/ui/overlays/toast.ts';
 import { useNodeTexts } from '../en.ts';
 import { countOf, EMPTY_SELECTION, type Selection } from './selection.ts';
 

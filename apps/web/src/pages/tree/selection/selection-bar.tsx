@@ -5,7 +5,7 @@ import { formatBytes } from '../../../shared/i18n/format.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
 import { displayPath, shortPath } from '../../../shared/path.ts';
 import { useRightDisabledReason } from '../../../shared/stores/disabled-reason.ts';
-import { Button, IconButton } from '../../../shared/ui/button.tsx';
+import { Button, IconButton } from '../../../shared/ui/controls/button.tsx';
 import { pendingAction } from '../actions/pending-action.ts';
 import { MenuButton } from '../actions/znode-menu.tsx';
 import { useNodeTexts } from '../en.ts';

@@ -1,7 +1,7 @@
 import { useRef } from 'react';
 import { isWithin, parentOf } from '../../../shared/path.ts';
 import type { NodeRow, Row } from '../../../shared/stores/loaded-node.ts';
-import { showToast } from '../../../shared/ui/toast.ts';
+import { showToast } from '../../../shared/ui/overlays/toast.ts';
 import { useNodeTexts } from '../en.ts';
 import { factsOf } from '../sheet/sheet-row.ts';
 import type { CheckAction } from '../tree-keys.ts';

@@ -12,8 +12,8 @@ import { type ClipboardEvent, type KeyboardEvent, type MouseEvent, useLayoutEffe
 import { isMultiline, lineEndOf, withoutLineEnd } from '../../../shared/line-end.ts';
 import { displayPath, nameOf } from '../../../shared/path.ts';
 import { type Draft, drafts } from '../../../shared/stores/drafts.ts';
-import { isFocusLost } from '../../../shared/ui/keep-focus.ts';
-import { focusAfter } from '../../../shared/ui/navigation-focus.ts';
+import { isFocusLost } from '../../../shared/ui/keyboard/keep-focus.ts';
+import { focusAfter } from '../../../shared/ui/keyboard/navigation-focus.ts';
 import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
 import { useChildrenTexts } from '../children/en.ts';
 import { continuedDrafts } from '../node/draft.ts';

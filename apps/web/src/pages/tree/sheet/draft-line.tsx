@@ -1,7 +1,7 @@
 import { diffSections } from '@vivarium/values';
 import { memo } from 'react';
 import type { Draft } from '../../../shared/stores/drafts.ts';
-import { LineChange } from '../../../shared/ui/line-change.tsx';
+import { LineChange } from '../../../shared/ui/text/line-change.tsx';
 import { useChildrenTexts } from '../children/en.ts';
 import { fitsCell } from '../node/draft.ts';
 

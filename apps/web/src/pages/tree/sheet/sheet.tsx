@@ -13,10 +13,10 @@
 import { type MouseEvent, type PointerEvent, useEffect, useRef, useState } from 'react';
 import { useStore } from '../../../shared/store.ts';
 import { treeLocation } from '../../../shared/stores/tree-location.ts';
+import { useIsPhone } from '../../../shared/ui/layout/use-is-phone.ts';
 import { LongTable, type LongTableProps, type PagedRows } from '../../../shared/ui/table/long-table.tsx';
 import type { Column } from '../../../shared/ui/table/table.tsx';
 import type { Cursor } from '../../../shared/ui/table/use-cursor.ts';
-import { useIsPhone } from '../../../shared/ui/use-is-phone.ts';
 import { usePastMoment } from '../../../shared/url/past-moment.ts';
 import { rowMenu } from '../actions/pending-action.ts';
 import { useChildrenTexts } from '../children/en.ts';

@@ -7,10 +7,10 @@ import { addressInValue, registrationInName } from '../../../shared/registration
 import { useStore } from '../../../shared/store.ts';
 import { useDraftOf } from '../../../shared/stores/drafts.ts';
 import { PREVIEW_BYTES } from '../../../shared/stores/znodes.ts';
-import { EdgeSpaces } from '../../../shared/ui/edge-spaces.tsx';
-import { LineChange } from '../../../shared/ui/line-change.tsx';
-import { toast } from '../../../shared/ui/toast.ts';
-import { useIsPhone } from '../../../shared/ui/use-is-phone.ts';
+import { useIsPhone } from '../../../shared/ui/layout/use-is-phone.ts';
+import { toast } from '../../../shared/ui/overlays/toast.ts';
+import { EdgeSpaces } from '../../../shared/ui/text/edge-spaces.tsx';
+import { LineChange } from '../../../shared/ui/text/line-change.tsx';
 import { useChildrenTexts } from '../children/en.ts';
 import { ConflictView, showsBothValues } from '../save/conflict-view.tsx';
 import { rebasedLine, useConflict } from '../save/conflicts.ts';

@@ -3,11 +3,11 @@ import { countOf } from '../../../shared/jobs/job-labels.ts';
 import { JobReport } from '../../../shared/jobs/job-report.tsx';
 import { isSelection, type Scope, titlePath } from '../../../shared/jobs/scope.ts';
 import { useTransferTexts } from '../../../shared/transfer/en.ts';
-import { Button } from '../../../shared/ui/button.tsx';
-import { Dialog, DialogActions } from '../../../shared/ui/dialog.tsx';
-import { FaultNote } from '../../../shared/ui/fault-note.tsx';
-import { Checkbox, Select } from '../../../shared/ui/field.tsx';
-import { showDoneToast, showToast } from '../../../shared/ui/toast.ts';
+import { Button } from '../../../shared/ui/controls/button.tsx';
+import { Checkbox, Select } from '../../../shared/ui/controls/field.tsx';
+import { FaultNote } from '../../../shared/ui/notes/fault-note.tsx';
+import { Dialog, DialogActions } from '../../../shared/ui/overlays/dialog.tsx';
+import { showDoneToast, showToast } from '../../../shared/ui/overlays/toast.ts';
 import { useExport } from './use-export.ts';
 
 export interface ExportDialogProps extends Scope {

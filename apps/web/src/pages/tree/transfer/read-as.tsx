@@ -3,8 +3,8 @@ import type { UploadFormat } from '../../../shared/api/transfer.ts';
 import { escapeInvisible } from '../../../shared/path.ts';
 import { type TranslateTransfer, useTransferTexts } from '../../../shared/transfer/en.ts';
 import { ENCODING_NAMES, formatName, ZIP_ENCODING_NAMES } from '../../../shared/transfer/finding-text.ts';
-import { dialogCss as css } from '../../../shared/ui/dialog.tsx';
-import { Checkbox, Select } from '../../../shared/ui/field.tsx';
+import { Checkbox, Select } from '../../../shared/ui/controls/field.tsx';
+import { dialogCss as css } from '../../../shared/ui/overlays/dialog.tsx';
 import own from './transfer.module.css';
 
 type Format = NonNullable<UploadFormat['format']>;

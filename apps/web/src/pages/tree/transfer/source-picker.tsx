@@ -3,8 +3,8 @@ import { formatBytes } from '../../../shared/i18n/format.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
 import { escapeInvisible } from '../../../shared/path.ts';
 import { useTransferTexts } from '../../../shared/transfer/en.ts';
-import { Button } from '../../../shared/ui/button.tsx';
-import { dialogCss as css } from '../../../shared/ui/dialog.tsx';
+import { Button } from '../../../shared/ui/controls/button.tsx';
+import { dialogCss as css } from '../../../shared/ui/overlays/dialog.tsx';
 import { bytesOf, chosenFolder, droppedFiles, type PickedSource } from './picked-folder.ts';
 import own from './transfer.module.css';
 

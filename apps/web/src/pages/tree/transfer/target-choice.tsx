@@ -1,7 +1,7 @@
 import { isFolderFormat, type UploadResult } from '@vivarium/contract';
 import { escapeInvisible, joinPath, nameOf, parentOf } from '../../../shared/path.ts';
 import { useTransferTexts } from '../../../shared/transfer/en.ts';
-import { Button } from '../../../shared/ui/button.tsx';
+import { Button } from '../../../shared/ui/controls/button.tsx';
 import css from './transfer.module.css';
 
 /** Returns where a file goes that is imported at `clicked`; null if it names other paths, so that the user must choose. */

@@ -2,7 +2,7 @@ import { type ImportPlanBody, isFolderFormat, type UploadResult } from '@vivariu
 import { type ReactNode, useState } from 'react';
 import { escapeInvisible } from '../../../shared/path.ts';
 import { useTransferTexts } from '../../../shared/transfer/en.ts';
-import { Checkbox } from '../../../shared/ui/field.tsx';
+import { Checkbox } from '../../../shared/ui/controls/field.tsx';
 
 interface PruneOption {
   /** The fields for the plan's request. */

@@ -7,12 +7,12 @@ import { escapeInvisible, parentOf, shortPath } from '../../../shared/path.ts';
 import { useStore } from '../../../shared/store.ts';
 import { storedChoice } from '../../../shared/stores/stored-choice.ts';
 import { useNode } from '../../../shared/stores/use-node.ts';
-import { Button } from '../../../shared/ui/button.tsx';
-import { LazyBoundary } from '../../../shared/ui/lazy-boundary.tsx';
-import { lazyComponent } from '../../../shared/ui/lazy-component.tsx';
-import { Pane } from '../../../shared/ui/pane.tsx';
-import { BROWSING_MS } from '../../../shared/ui/use-debounced.ts';
-import { useIsPainted } from '../../../shared/ui/use-is-painted.ts';
+import { Button } from '../../../shared/ui/controls/button.tsx';
+import { Pane } from '../../../shared/ui/layout/pane.tsx';
+import { LazyBoundary } from '../../../shared/ui/loading/lazy-boundary.tsx';
+import { lazyComponent } from '../../../shared/ui/loading/lazy-component.tsx';
+import { BROWSING_MS } from '../../../shared/ui/loading/use-debounced.ts';
+import { useIsPainted } from '../../../shared/ui/loading/use-is-painted.ts';
 import { useNodeTexts } from '../en.ts';
 import css from './tree-events.module.css';
 

@@ -7,7 +7,7 @@ import { authorName, isLocalUser } from '../../i18n/author-name.ts';
 import { formatIsoDate, formatMonthDay, formatTime, formatTimestamp } from '../../i18n/format.ts';
 import { useJobTexts } from '../../jobs/en.ts';
 import { jobTitle } from '../../jobs/job-labels.ts';
-import { allowsLetterShortcuts } from '../../ui/letter-keys.ts';
+import { allowsLetterShortcuts } from '../../ui/keyboard/letter-keys.ts';
 import { useTableTexts } from '../../ui/table/en.ts';
 import { Table, type TableProps } from '../../ui/table/table.tsx';
 import entryCss from '../entry.module.css';

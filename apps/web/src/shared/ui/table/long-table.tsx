@@ -7,8 +7,8 @@ import {
   useRef,
   useSyncExternalStore,
 } from 'react';
-import { useIsPhone } from '../use-is-phone.ts';
-import { useRowWindow } from '../use-row-window.ts';
+import { useIsPhone } from '../layout/use-is-phone.ts';
+import { useRowWindow } from '../layout/use-row-window.ts';
 import { findSuccessor, measureShift, type RenderedView } from './row-shift.ts';
 import { indexLines } from './table.tsx';
 import { TableFrame, TableStates } from './table-frame.tsx';

@@ -1,11 +1,11 @@
 import { type CSSProperties, type ReactNode, type RefObject, useEffect, useState } from 'react';
-import { ErrorNote } from '../fault-note.tsx';
-import { SearchField } from '../field.tsx';
-import { ROW_MARK } from '../list-keys.ts';
-import { ManualLink } from '../manual-link.tsx';
-import { ContextMenu } from '../menu.tsx';
-import { useScrollEdges } from '../scroll-edges.ts';
-import edges from '../scroller.module.css';
+import { SearchField } from '../controls/field.tsx';
+import { ROW_MARK } from '../keyboard/list-keys.ts';
+import { useScrollEdges } from '../layout/scroll-edges.ts';
+import edges from '../layout/scroller.module.css';
+import { ManualLink } from '../links/manual-link.tsx';
+import { ErrorNote } from '../notes/fault-note.tsx';
+import { ContextMenu } from '../overlays/menu.tsx';
 import { useTableTexts } from './en.ts';
 import css from './table.module.css';
 import { classOf, type TableView } from './table-line.tsx';

@@ -1,7 +1,7 @@
 import type { KeyboardEvent, ReactNode } from 'react';
-import type { ManualTopic } from '../manual-link.tsx';
-import type { MenuItem } from '../menu.tsx';
-import type { PopupPosition } from '../popup.tsx';
+import type { ManualTopic } from '../links/manual-link.tsx';
+import type { MenuItem } from '../overlays/menu.tsx';
+import type { PopupPosition } from '../overlays/popup.tsx';
 
 export type CellValue = string | number | null | undefined;
 

@@ -1,7 +1,7 @@
 import { type FocusEvent, type KeyboardEvent, type MouseEvent, useId, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
-import { isAltCharacter } from '../is-typing.ts';
-import type { PopupPosition } from '../popup.tsx';
+import { isAltCharacter } from '../keyboard/is-typing.ts';
+import type { PopupPosition } from '../overlays/popup.tsx';
 import type { CommonProps, Lines } from './types.ts';
 
 /** The menu of a row, at the pointer or at an element. */

@@ -1,6 +1,6 @@
 import { type RefObject, useState } from 'react';
 import { compareNames } from '../../path.ts';
-import { useSize } from '../use-size.ts';
+import { useSize } from '../layout/use-size.ts';
 import type { CellValue, Column, CommonProps, Sort } from './types.ts';
 
 export type NamedColumn<Row> = Column<Row> & { readonly id: string };

@@ -20,7 +20,7 @@ import { type Draft, drafts } from '../../../../src/shared/stores/drafts.ts';
 import { cacheNode, nodeQuery } from '../../../../src/shared/stores/node-query.ts';
 import { type ZnodeChangeMessage, ZnodeView } from '../../../../src/shared/stores/znode-view.ts';
 import { znodes } from '../../../../src/shared/stores/znodes.ts';
-import { toast } from '../../../../src/shared/ui/toast.ts';
+import { toast } from '../../../../src/shared/ui/overlays/toast.ts';
 import {
   button,
   fill,

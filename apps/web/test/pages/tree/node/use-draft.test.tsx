@@ -11,7 +11,7 @@ import { useDiscardDrafts } from '../../../../src/pages/tree/save/use-discard.ts
 import { type SaveFailure, useSendChanges } from '../../../../src/pages/tree/save/use-send-changes.ts';
 import { bytesOfBase64, bytesOfText } from '../../../../src/shared/http/bytes.ts';
 import { drafts, useHasDraft } from '../../../../src/shared/stores/drafts.ts';
-import { toast } from '../../../../src/shared/ui/toast.ts';
+import { toast } from '../../../../src/shared/ui/overlays/toast.ts';
 import { PageBench, refusal, settle } from '../../../page-bench.tsx';
 import { base64, nodeOf } from './nodes.ts';
 

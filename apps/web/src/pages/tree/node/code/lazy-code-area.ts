@@ -1,5 +1,5 @@
 import { withWords } from '../../../../shared/i18n/language.ts';
-import { lazyComponent } from '../../../../shared/ui/lazy-component.tsx';
+import { lazyComponent } from '../../../../shared/ui/loading/lazy-component.tsx';
 import { untilLeft } from '../plain-area.tsx';
 
 export const CodeArea = lazyComponent(async () => {

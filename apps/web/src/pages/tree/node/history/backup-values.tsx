@@ -6,8 +6,8 @@ import { backedUpNodeQuery, backupsQuery } from '../../../../shared/api/backups.
 import { formatTimestamp } from '../../../../shared/i18n/format.ts';
 import { useRightDisabledReason } from '../../../../shared/stores/disabled-reason.ts';
 import { useStream } from '../../../../shared/stores/stream-store.ts';
-import { Button } from '../../../../shared/ui/button.tsx';
-import { ErrorNote } from '../../../../shared/ui/fault-note.tsx';
+import { Button } from '../../../../shared/ui/controls/button.tsx';
+import { ErrorNote } from '../../../../shared/ui/notes/fault-note.tsx';
 import { useTreeParams } from '../../../../shared/url/use-tree-params.ts';
 import { DataDiff } from '../../../../shared/values/data-diff.tsx';
 import { useNodeTexts } from '../../en.ts';

@@ -10,7 +10,7 @@ import { useTranslate } from '../../../../shared/i18n/language.ts';
 import { escapeInvisible } from '../../../../shared/path.ts';
 import { sourceHas } from '../../../../shared/source.ts';
 import { useSessionId } from '../../../../shared/stores/session-ids.ts';
-import { Button } from '../../../../shared/ui/button.tsx';
+import { Button } from '../../../../shared/ui/controls/button.tsx';
 import { ChangeDiff } from '../../../../shared/undo/change-diff.tsx';
 import { useTreeParams } from '../../../../shared/url/use-tree-params.ts';
 import { DataDiff } from '../../../../shared/values/data-diff.tsx';

@@ -2,7 +2,7 @@ import { FORMATS, type Opened, STEPS, STEPS_MAX, type Step, viewOf } from '@viva
 import { Fragment } from 'react';
 import { formatBytes } from '../../../../shared/i18n/format.ts';
 import { useTranslate } from '../../../../shared/i18n/language.ts';
-import { Button } from '../../../../shared/ui/button.tsx';
+import { Button } from '../../../../shared/ui/controls/button.tsx';
 import type { ViewParam } from '../../../../shared/url/tree-search.ts';
 import { useValueTexts } from './en.ts';
 import css from './value.module.css';

@@ -1,7 +1,7 @@
 import { type Bytes, decode, type Step, utf8, viewOf } from '@vivarium/values';
 import { useMemo } from 'react';
 import { escapeInvisible } from '../../../../shared/path.ts';
-import { Button } from '../../../../shared/ui/button.tsx';
+import { Button } from '../../../../shared/ui/controls/button.tsx';
 import type { ViewParam } from '../../../../shared/url/tree-search.ts';
 import css from '../node.module.css';
 import { useValueTexts } from './en.ts';

@@ -1,7 +1,7 @@
 import { type Bytes, editableText, openValue } from '@vivarium/values';
 import { base64OfBytes } from '../../../../shared/http/bytes.ts';
-import { copyText } from '../../../../shared/ui/copy.ts';
-import type { MenuItem } from '../../../../shared/ui/menu.tsx';
+import { copyText } from '../../../../shared/ui/output/copy.ts';
+import type { MenuItem } from '../../../../shared/ui/overlays/menu.tsx';
 import { useValueTexts } from './en.ts';
 
 type CopyOption = readonly ['stored' | 'decoded' | 'base64', string];

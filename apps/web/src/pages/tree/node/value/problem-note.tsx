@@ -1,6 +1,6 @@
 import { type Format, type Problem, placeIn } from '@vivarium/values';
 import { escapeInvisible } from '../../../../shared/path.ts';
-import { Button } from '../../../../shared/ui/button.tsx';
+import { Button } from '../../../../shared/ui/controls/button.tsx';
 import css from '../node.module.css';
 import { useValueTexts } from './en.ts';
 

@@ -15,7 +15,7 @@ import { type ReactNode, useMemo, useRef } from 'react';
 import { formatBytes } from '../../../../shared/i18n/format.ts';
 import { useTranslate } from '../../../../shared/i18n/language.ts';
 import { escapeInvisible } from '../../../../shared/path.ts';
-import { LazyBoundary } from '../../../../shared/ui/lazy-boundary.tsx';
+import { LazyBoundary } from '../../../../shared/ui/loading/lazy-boundary.tsx';
 import { useNodeTexts } from '../../en.ts';
 import { CodeArea } from '../code/lazy-code-area.ts';
 import css from '../node.module.css';

@@ -4,8 +4,8 @@ import { useActionTexts } from '../../../actions/en.ts';
 import { escapeInvisible } from '../../../path.ts';
 import { useWriteDisabledReason } from '../../../stores/disabled-reason.ts';
 import { useMemberName } from '../../../stores/member-names.ts';
-import { ZnodeName } from '../../../ui/name.tsx';
-import { Status } from '../../../ui/status.tsx';
+import { Status } from '../../../ui/notes/status.tsx';
+import { ZnodeName } from '../../../ui/text/name.tsx';
 import { useChangesTexts } from './en.ts';
 
 /**
