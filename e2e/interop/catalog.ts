@@ -44,6 +44,7 @@ import { memberLoginsSuite } from './suites/member-logins.ts';
 import { membersWithTlsSuite } from './suites/members-with-tls.ts';
 import { openedFoldersSuite } from './suites/opened-folders.ts';
 import { platformSuites } from './suites/platforms/suites.ts';
+import { prometheusMetricsSuite } from './suites/prometheus-metrics.ts';
 import { propertiesSuite } from './suites/properties.ts';
 import { recipesCuratorSuite } from './suites/recipes-curator.ts';
 import { recipesScenariosSuite } from './suites/recipes-scenarios.ts';
@@ -93,6 +94,7 @@ export const SUITES: readonly Suite[] = [
   backupsS3Suite,
   backupsSuite,
   behindProxySuite,
+  prometheusMetricsSuite,
   chartSuite,
   cliMtSuite,
   clientRestartsSuite,

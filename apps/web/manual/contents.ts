@@ -22,7 +22,7 @@ const CHAPTERS = [
     topics: ['health', 'applications', 'alerts', 'troubleshooting', 'recovery', 'data-folders'],
   },
   { en: 'Protect your data', zh: '保护数据', topics: ['backups', 'restore', 'migration'] },
-  { en: 'Share the dashboard', zh: '团队共用', topics: ['team', 'kubernetes', 'security'] },
+  { en: 'Share the dashboard', zh: '团队共用', topics: ['team', 'kubernetes', 'prometheus', 'security'] },
   {
     en: 'Automate',
     zh: '自动化',

@@ -1,4 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
+import { freePort } from '../../harness/index.ts';
 import { summarize } from '../figures.ts';
 import { residentKiB } from '../process-memory.ts';
 import { Fleet } from './fleet.ts';
@@ -11,6 +12,7 @@ const LARGE = 100;
 /** Delay before measuring, ms. It skips the first scan of each tree, which begins 30 s after the start. */
 const SETTLE_MS = 60_000;
 const SAMPLE_EVERY_MS = 5_000;
+const SCRAPES = 200;
 const RATIO_MAX = { cpu: 0.67, memory: 1.2, growth: 1.1 };
 
 interface Cost {
@@ -35,7 +37,7 @@ export async function measureFleet(
   const fleet = new Fleet();
   const teams: TeamProcess[] = [];
   const start = async (size: number, checkout?: string): Promise<TeamProcess> => {
-    const team = new TeamProcess(fleet.addresses.slice(0, size), checkout);
+    const team = new TeamProcess(fleet.addresses.slice(0, size), checkout, '', await freePort());
     teams.push(team);
     await team.started();
     return team;
@@ -52,6 +54,7 @@ export async function measureFleet(
       other && costOf(other, lastsMs),
     ]);
     report(...costs, outcomes);
+    await measureScrapes(other === null ? [large] : [large, other], outcomes);
   } finally {
     for (const team of teams) await team.stop();
     await fleet.close();
@@ -71,6 +74,28 @@ async function costOf({ pid }: TeamProcess, lastsMs: number): Promise<Cost> {
     cpuSecondsPerMinute: (cpuSeconds(pid) - cpuBefore) / minutes,
     residentMiB: summarize(samples).median,
   };
+}
+
+/** Scrapes the servers in turn, and reports the median time and the size of each one's response. */
+async function measureScrapes(teams: readonly TeamProcess[], outcomes: Outcomes): Promise<void> {
+  const results = teams.map(({ metricsUrl }) => ({ metricsUrl, timesMs: [] as number[], text: '' }));
+  for (let round = 0; round < SCRAPES; round += 1) {
+    for (const result of results) {
+      const beganMs = performance.now();
+      result.text = await (await fetch(result.metricsUrl)).text();
+      result.timesMs.push(performance.now() - beganMs);
+    }
+  }
+  const figures = results.map(({ timesMs, text }) => {
+    const samples = text.match(/^vivarium/gm)?.length;
+    return `${summarize(timesMs).median.toFixed(1)} ms for ${samples} samples in ${Math.round(text.length / 1_000)} kB`;
+  });
+  outcomes.add({
+    name: `one scrape of ${LARGE} ensembles`,
+    reach: '',
+    figure: figures.join(' against '),
+    isReached: null,
+  });
 }
 
 function report(small: Cost, large: Cost, other: Cost | null, outcomes: Outcomes): void {

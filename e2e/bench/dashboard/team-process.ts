@@ -17,15 +17,19 @@ export class TeamProcess {
   /** The names of the events in its log. */
   readonly events: string[] = [];
 
+  readonly metricsUrl: string;
+
   /** @param more further sections of the configuration file */
-  constructor(connectStrings: readonly string[], checkout = ROOT, more = '') {
+  constructor(connectStrings: readonly string[], checkout = ROOT, more = '', metricsPort = 0) {
+    this.metricsUrl = `http://127.0.0.1:${metricsPort}/metrics`;
+    const metrics = metricsPort === 0 ? '' : `, metrics: { listen: 127.0.0.1:${metricsPort} }`;
     const file = join(freshDirectory(`team-of-${connectStrings.length}`), 'vivarium.yaml');
     const entries = connectStrings.map(
       (text, at) => `  - { name: ensemble-${at}, connect: "${text}", watch: { adminPort: 0 } }\n`,
     );
     writeFileSync(
       file,
-      `version: 1\nserver: { listen: 127.0.0.1:0 }\nensembles:\n${entries.join('')}${more}`,
+      `version: 1\nserver: { listen: 127.0.0.1:0${metrics} }\nensembles:\n${entries.join('')}${more}`,
     );
     const launcher = join(checkout, 'apps/cli/bin/vivarium.js');
     this.#size = connectStrings.length;

@@ -33,7 +33,7 @@ export async function openHistory(
   const { status, transactions, writer } = source;
   const dir = join(state.dir, 'metrics');
   const series = stack.use(
-    await openSeries({ dir, eventLog, status, transactions, sessions, largest, wallMs, log }),
+    await openSeries({ dir, eventLog, status, transactions, sessions, sessionEnds, largest, wallMs, log }),
   );
   const events = {
     hub,

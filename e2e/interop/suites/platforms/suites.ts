@@ -1,7 +1,6 @@
-import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { condaProgram } from '../../../harness/conda.ts';
-import { installOnce } from '../../../harness/install-once.ts';
+import { prometheusProgram } from '../../../harness/prometheus.ts';
 import { Vivarium } from '../../../harness/vivarium-up.ts';
 import type { Suite } from '../../report.ts';
 import { command } from '../packed.ts';
@@ -10,8 +9,6 @@ import { checkMainUses } from './main-uses.ts';
 import { underWine } from './wine.ts';
 
 const root = fileURLToPath(new URL('../../../../', import.meta.url));
-/** Installing Debian's package would start a Prometheus server, and conda-forge's package has no promtool. */
-const UNPACK_PROMETHEUS = 'mkdir -p "$0"; cd "$0"; apt-get download prometheus; dpkg -x prometheus_*.deb .';
 
 /** Checks the browsers and systems that the other suites do not use. */
 export const platformSuites: readonly Suite[] = [
@@ -26,9 +23,8 @@ export const platformSuites: readonly Suite[] = [
         await command(await condaProgram('actionlint', 'actionlint'), [], { cwd: root });
       });
       await report.check('the Prometheus alert rules pass their promtool tests', async () => {
-        const folder = await installOnce('promtool', (target) => ['sh', '-ec', UNPACK_PROMETHEUS, target]);
         const tests = 'apps/server/prometheus/alerts.test.yml';
-        await command(join(folder, 'usr/bin/promtool'), ['test', 'rules', tests], { cwd: root });
+        await command(await prometheusProgram('promtool'), ['test', 'rules', tests], { cwd: root });
       });
     },
   },

@@ -2,8 +2,10 @@ import type { GrowthView, SeriesPage } from '@vivarium/contract';
 import { systemClock } from '@vivarium/observe';
 import { servesClients } from '@vivarium/timeline';
 import { givenName, storedName } from '../../source/ensemble/members/pod-names.ts';
+import type { SessionEnds } from '../../source/sessions/session-ends.ts';
 import type { EventLog } from '../activity/store/event-log.ts';
-import type { MemberSample } from './member-sample.ts';
+import { type IncidentFigures, IncidentTotals } from './incident-totals.ts';
+import type { MemberSample, SampleValues } from './member-sample.ts';
 import { stateSpansOf, withStates } from './member-states.ts';
 import { dropUnused, type QueryRange, Recorder } from './recorder.ts';
 import { type SampleClock, Sampler } from './sampler.ts';
@@ -20,19 +22,23 @@ export interface Series {
   readWithStates(wanted: QueryRange): Promise<SeriesPage>;
   /** Returns the subtrees that are growing. Requires the observer tap, which receives the leader's transactions. */
   growth(): Promise<GrowthView>;
+  /** Returns a member's latest metrics that come from other data sources than its own status. */
+  supplemental(member: number, leads: boolean): SampleValues;
+  incidents(): IncidentFigures;
   close(): Promise<void>;
 }
 
 export interface SeriesDeps extends SupplementalMetricsDeps {
   /** Folder for the metrics. */
   readonly dir: string;
-  readonly eventLog: Pick<EventLog, 'events'>;
+  readonly eventLog: Pick<EventLog, 'events' | 'missedElections' | 'lastStoredMs'>;
+  readonly sessionEnds: Pick<SessionEnds, 'records' | 'seesExpiries'>;
   readonly wallMs: () => number;
   readonly log: (text: string) => void;
 }
 
 export async function openSeries(
-  { dir, eventLog, wallMs, log, ...deps }: SeriesDeps,
+  { dir, eventLog, sessionEnds, wallMs, log, ...deps }: SeriesDeps,
   clock: SampleClock = systemClock,
 ): Promise<Series> {
   const listeners = new Set<(sample: MemberSample) => void>();
@@ -63,11 +69,20 @@ export async function openSeries(
     const member = members.find((each) => each.id === id);
     return member === undefined ? String(id) : givenName(member);
   };
+  const totals = new IncidentTotals({
+    view: () => viewModel.current,
+    sessions: () => sessionEnds.records,
+    seesExpiries: () => sessionEnds.seesExpiries,
+    missedElections: () => eventLog.missedElections,
+    lastStoredMs: eventLog.lastStoredMs,
+    wallMs,
+  });
   const sampler = new Sampler({
     clock,
     view: () => viewModel.current,
     beside: (member, leads) => beside.of(member, leads),
     onSamples(samples) {
+      totals.update();
       for (const sample of samples) {
         void recorder.write(storedAs(sample.member), sample.atMs, sample.values);
         notify(sample);
@@ -85,6 +100,8 @@ export async function openSeries(
       return () => void listeners.delete(listener);
     },
     growth: () => growth.view(),
+    supplemental: (member, leads) => beside.of(member, leads),
+    incidents: () => totals.update(),
     read,
     async readWithStates(wanted) {
       const page = await read(wanted);

@@ -4,7 +4,9 @@ import { versionLabel } from '../../health/facts/releases.ts';
 import { givenName } from '../../source/ensemble/members/pod-names.ts';
 import type { Family } from './prometheus.ts';
 
-const labelsOf = (member: MemberView): Record<string, string> => ({
+export const memberLabels = (
+  member: Parameters<typeof givenName>[0] & Pick<MemberView, 'id'>,
+): Record<string, string> => ({
   member: String(member.id),
   name: givenName(member),
 });
@@ -31,7 +33,7 @@ export function ensembleFamilies({ members, standing, client }: EnsembleView, el
     name: `vivarium_member_${name}`,
     type: 'gauge',
     text,
-    samples: members.map((member) => ({ labels: labelsOf(member), value: of(member) })),
+    samples: members.map((member) => ({ labels: memberLabels(member), value: of(member) })),
   });
   // A leader with leaderServes=no answers like a member that is electing.
   const isLeaderUnseen = standing.verdict.kind === 'leaderUnseen';
@@ -123,7 +125,7 @@ function versionFamily(members: readonly MemberView[]): Family {
       const version = versionOf(member);
       return version === null
         ? []
-        : { labels: { ...labelsOf(member), version: versionLabel(version) }, value: 1 };
+        : { labels: { ...memberLabels(member), version: versionLabel(version) }, value: 1 };
     }),
   };
 }

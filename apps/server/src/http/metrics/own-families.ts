@@ -3,6 +3,7 @@ import { hasQuorum } from '@vivarium/timeline';
 import type { BackupService } from '../../backups/backup-service.ts';
 import type { EventLoopDelay } from '../../base/event-loop-delay.ts';
 import type { HealthEngine } from '../../health/engine/engine.ts';
+import type { Series } from '../../history/series/open-series.ts';
 import type { EnsembleViewModel } from '../../source/ensemble/views/view-model.ts';
 import type { StreamHub } from '../../stream/hub.ts';
 import type { JobRunner } from '../../writes/jobs/job-runner.ts';
@@ -10,6 +11,7 @@ import { ensembleFamilies } from './ensemble-families.ts';
 import { healthFamilies } from './health-families.ts';
 import type { Family } from './prometheus.ts';
 import type { RequestMeter } from './request-meter.ts';
+import { incidentFamilies, seriesFamilies } from './series-families.ts';
 
 /** Returns metrics of this process. */
 export function processFamilies(eventLoopDelay: EventLoopDelay): Family[] {
@@ -49,6 +51,7 @@ export interface MetricsDeps {
   readonly hub: StreamHub;
   readonly jobs: JobRunner;
   readonly requests: RequestMeter;
+  readonly series: Pick<Series, 'supplemental' | 'incidents'>;
   readonly tapLag: () => TapLag | null;
   readonly viewModel: EnsembleViewModel;
 }
@@ -60,6 +63,7 @@ export function dashboardFamilies({
   jobs,
   hub,
   requests,
+  series,
   tapLag,
   viewModel,
 }: MetricsDeps): Family[] {
@@ -84,6 +88,8 @@ export function dashboardFamilies({
     },
     ...requests.families(),
     ...ensembleFamilies(viewModel.view(), viewModel.elections),
+    ...seriesFamilies(viewModel.current.members, series.supplemental),
+    ...incidentFamilies(series.incidents()),
     ...healthFamilies(health.list(), hasQuorum(viewModel.current.verdict) !== null),
     ...(backups === undefined ? [] : backupFamilies(backups)),
   ];

@@ -34,6 +34,10 @@ export class ExpiryCounters {
   #outages: EnsembleView['outages'];
   readonly #reported = new Set<string>();
 
+  get hasReadings(): boolean {
+    return this.#readings.size > 0;
+  }
+
   /**
    * Returns the member's total without the rises that cannot have been committed.
    * @param state the member's mode in the same response

@@ -97,6 +97,11 @@ export class SessionEnds {
     return this.#fold.coverage;
   }
 
+  /** Whether a leader's count or the tap shows every expiry. Lists of sessions show only some. */
+  get seesExpiries(): boolean {
+    return this.#counters.hasReadings || this.#sources.transactions.replica() !== null;
+  }
+
   /** Call about once a second, and before the store closes. */
   step(): void {
     const nowMs = this.#nowMs();

@@ -2,6 +2,7 @@ import { EMPTY_VIEW, type EnsembleView, type FailoverRecord, foldEvent } from '@
 import { expect, it } from 'vitest';
 import { ensembleFamilies } from '../../../src/http/metrics/ensemble-families.ts';
 import { prometheusText } from '../../../src/http/metrics/prometheus.ts';
+import { seriesFamilies } from '../../../src/http/metrics/series-families.ts';
 import { EnsembleViewModel } from '../../../src/source/ensemble/views/view-model.ts';
 
 const STATUS = {
@@ -73,4 +74,31 @@ it('metrics count each election of this run once, and no record in which nobody 
   expect(countAfter({ id: 8, toEpoch: 3, toLeader: null })).toBe(1);
   expect(countAfter({ id: 8, toEpoch: 3, toLeader: 2 })).toBe(1);
   expect(countAfter({ id: 9, toEpoch: 4 })).toBe(2);
+});
+
+it("metrics have a member's counters in base units, and none once it stops responding", () => {
+  const figures = { atMs: 1, fsyncs: { count: 4, sumMs: 250 }, watches: 0 };
+  const polled = foldEvent(EMPTY_VIEW, { ...stamp(1), type: 'statusPolled', status: { ...STATUS, figures } });
+  const samplesOf = ({ members }: EnsembleView) =>
+    prometheusText(seriesFamilies(members, () => ({ dataBytes: 7 })))
+      .split('\n')
+      .filter((line) => line.startsWith('vivarium'))
+      .map((line) => line.replace(/^vivarium_member_|\{.*\}/g, ''));
+  expect(samplesOf(polled)).toEqual([
+    'received_packets_total 5',
+    'sent_packets_total 5',
+    'writes_total 2',
+    'fsyncs_total 4',
+    'fsync_seconds_total 0.25',
+    'data_bytes 7',
+    'watches 0',
+  ]);
+  const reason = { code: 'connectionRefused' } as never;
+  const down = foldEvent(polled, {
+    ...stamp(2),
+    type: 'statusUnavailable',
+    kind: 'unreachable',
+    reason,
+  } as never);
+  expect(samplesOf(down)).toEqual([]);
 });

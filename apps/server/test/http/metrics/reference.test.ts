@@ -20,10 +20,13 @@ curl -s -b cookies http://127.0.0.1:8080/metrics
 \`\`\`
 
 A team server can also serve them on an [unauthenticated port](../guide/team.md#monitor-the-server), with an \`ensemble\` label. Base your alerts on
-\`vivarium_healthy\`, \`vivarium_quorum\` and \`vivarium_finding\`, or use the [included rules](../guide/team.md#monitor-the-server).
+\`vivarium_healthy\`, \`vivarium_quorum\` and \`vivarium_finding\`, or use the [included rules](../guide/prometheus.md#choose-one-alert-path).
 
 - Unknown values are omitted rather than reported as 0.
-- Metrics ending in \`_total\` are counters, which reset when the dashboard starts. The others are gauges.
+- Metrics ending in \`_total\` are counters, and the others are gauges. A member's counters reset when the member restarts or its statistics are reset, and some also after an election. The other counters reset when the dashboard starts.
+- A member's counters come from its last status poll, so use a range of at least two minutes with \`rate()\`. For an average, divide two rates, such as that of
+  \`vivarium_member_fsync_seconds_total\` by that of \`vivarium_member_fsyncs_total\`.
+- Without \`mntr\` or the AdminServer, only a member's packets, writes, connections, znodes, latency and response time are known. Counts and times of requests, fsyncs and snapshots need ZooKeeper 3.6 or later.
 - Metrics ending in \`_ms\` are in milliseconds. Prometheus accepts them, but \`promtool check metrics\` flags that unit and exits with code 3.
 - Select a member by the \`name\` label, because the \`member\` label can change. \`member\` starts as the position in the connect string, and
   becomes the server ID when Vivarium discovers more members, follows a dynamic configuration, or starts the [probe or the tap](../guide/load.md#probe-and-tap).
@@ -41,6 +44,17 @@ const NOTES: Readonly<Record<string, string>> = {
     'The states are `starting`, `running` and `failed`. Only a running ensemble has other metrics.',
   vivarium_event_loop_delay_seconds:
     'A high value means that the [server is overloaded](../guide/team.md#size-the-server).',
+  vivarium_member_writes_total: 'It resets at each election, and is absent for ClickHouse Keeper.',
+  vivarium_member_largest_znode_bytes:
+    'It needs the [tap](../guide/load.md#probe-and-tap), and only the leader has it.',
+  vivarium_member_busiest_host_connections: 'Only embedded members have it.',
+  vivarium_member_max_host_connections: 'Only embedded members have it.',
+  vivarium_write_downtime_seconds_total:
+    'An outage that was not measured adds its shortest possible length, and time in which the ensemble was not observed adds nothing.',
+  vivarium_expired_sessions_total:
+    'It needs the `mntr` metrics of ZooKeeper 3.6 or later, or the tap. An expiration is added about 30 s after it is recorded.',
+  vivarium_last_failover_timestamp_seconds:
+    'It survives a restart of Vivarium, and is absent if none is recorded. An election that Vivarium did not see has its latest possible time.',
   vivarium_config_ok: 'It is served only on the unauthenticated port.',
 };
 
@@ -70,6 +84,7 @@ async function getAllFamilies(): Promise<Family[]> {
     eventLoopDelay: { maxMs: 0 },
     hub: { size: 0, seq: 0 },
     jobs: { list: () => [{ state: 'done' }] },
+    series: { supplemental: () => ({}), incidents: () => ({}) },
     tapLag: () => null,
   } as unknown as MetricsDeps;
   return [...processFamilies(deps.eventLoopDelay), configFamily(true), ...dashboardFamilies(deps)];

@@ -1,0 +1,74 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { spawnGroup } from './children.ts';
+import { freePort } from './free-port.ts';
+import { installOnce } from './install-once.ts';
+import { until } from './until.ts';
+import { freshDirectory } from './work-directory.ts';
+
+/** Installing Debian's packages would start their servers, and conda-forge's package has no promtool. */
+const UNPACK = 'mkdir -p "$0"; cd "$0"; apt-get download "$1"; dpkg -x "$1"_*.deb .';
+
+const PACKAGES = {
+  prometheus: 'prometheus',
+  promtool: 'prometheus',
+  'prometheus-alertmanager': 'prometheus-alertmanager',
+} as const;
+
+/** Returns the path of a program from Debian's packages of Prometheus and Alertmanager. */
+export async function prometheusProgram(name: keyof typeof PACKAGES): Promise<string> {
+  const directory = await installOnce(PACKAGES[name], (target) => [
+    'sh',
+    '-ec',
+    UNPACK,
+    target,
+    PACKAGES[name],
+  ]);
+  return join(directory, 'usr/bin', name);
+}
+
+export interface PrometheusSample {
+  readonly labels: Readonly<Record<string, string>>;
+  readonly value: number;
+}
+
+export interface Prometheus {
+  /** Evaluates an expression at the current time. @throws if Prometheus rejects it */
+  query(expression: string): Promise<PrometheusSample[]>;
+  stop(): void;
+}
+
+interface QueryResponse {
+  readonly error?: string;
+  readonly data: { readonly result: readonly { metric: Record<string, string>; value: [number, string] }[] };
+}
+
+/** Starts a Prometheus that scrapes Vivarium every second. `settings` are further keys of prometheus.yml. */
+export async function startPrometheus(metricsAddress: string, settings: object = {}): Promise<Prometheus> {
+  const directory = freshDirectory('prometheus');
+  const file = join(directory, 'prometheus.yml');
+  const address = `127.0.0.1:${await freePort()}`;
+  const global = { scrape_interval: '1s', evaluation_interval: '1s' };
+  const job = { job_name: 'vivarium', static_configs: [{ targets: [metricsAddress] }] };
+  writeFileSync(file, JSON.stringify({ global, scrape_configs: [job], ...settings }));
+  const server = spawnGroup(
+    await prometheusProgram('prometheus'),
+    [`--config.file=${file}`, `--storage.tsdb.path=${directory}/data`, `--web.listen-address=${address}`],
+    { stdio: 'ignore' },
+  );
+  await until('Prometheus is ready', () =>
+    fetch(`http://${address}/-/ready`).then(
+      ({ ok }) => ok,
+      () => false,
+    ),
+  );
+  return {
+    async query(query) {
+      const response = await fetch(`http://${address}/api/v1/query?${new URLSearchParams({ query })}`);
+      const { error, data } = (await response.json()) as QueryResponse;
+      if (error !== undefined) throw new Error(`${query}: ${error}`);
+      return data.result.map(({ metric, value }) => ({ labels: metric, value: Number(value[1]) }));
+    },
+    stop: () => void server.kill('SIGTERM'),
+  };
+}
