@@ -1,5 +1,5 @@
+import { importCommand } from './commands/import/import.ts';
 import { ignoreStderrErrors, runCommand } from './run-command.ts';
-import { importCommand } from './transfer/import-command.ts';
 import { IMPORT_HELP } from './transfer/transfer-help.ts';
 
 /** Runs `vivarium import …`. The launcher loads this module instead of `main.ts`, because it is packed by itself. */

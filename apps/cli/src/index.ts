@@ -1,2 +1,2 @@
+export { parseUpArguments } from './commands/up/up-flags.ts';
 export { runCommandLine } from './main.ts';
-export { parseUpArguments } from './up-flags.ts';

@@ -1,6 +1,6 @@
 import { withoutPasswords } from '@vivarium/config';
 import { operatorMessage } from '@vivarium/host';
-import { UsageError } from './usage-error.ts';
+import { UsageError } from './flags/usage-error.ts';
 
 /** A command of `vivarium`. */
 export interface CliCommand {

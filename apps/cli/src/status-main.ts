@@ -1,5 +1,5 @@
+import { statusCommand } from './commands/status/status.ts';
 import { ignoreStderrErrors, runCommand } from './run-command.ts';
-import { statusCommand } from './status.ts';
 import { STATUS_HELP } from './status-help.ts';
 
 /** Runs `vivarium status …`. The launcher loads this module instead of `main.ts`, because it is packed as one file. */

@@ -8,9 +8,9 @@ import { join } from 'node:path';
 import { lineLogger, type RunningServer, startServer, zooConfigFrom } from '@vivarium/host';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { freePort } from '../../../e2e/harness/free-port.ts';
-import { type CliArguments, parseCliArguments } from '../src/cli/cli-arguments.ts';
-import { ShellHistoryFile } from '../src/cli/history-file.ts';
-import { UsageError } from '../src/usage-error.ts';
+import { type CliArguments, parseCliArguments } from '../src/commands/cli/cli-arguments.ts';
+import { ShellHistoryFile } from '../src/commands/cli/history-file.ts';
+import { UsageError } from '../src/flags/usage-error.ts';
 import { type Ended, launcher, run } from './built.ts';
 
 let folder: string;

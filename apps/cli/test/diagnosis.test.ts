@@ -10,7 +10,7 @@ import {
   type FaultStage,
   stageConnectionFaults,
 } from '../../../e2e/harness/connection-faults.ts';
-import { Desktop, formOf, SAVED } from '../../server/test/main/ensembles/desktop.ts';
+import { Desktop, formOf, SAVED } from '../../server/test/connections/desktop.ts';
 import { launcher, run } from './built.ts';
 
 let stage: FaultStage;

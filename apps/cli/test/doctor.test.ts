@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { parseDoctorArguments } from '../src/doctor.ts';
+import { parseDoctorArguments } from '../src/commands/doctor/doctor.ts';
 
 const parse = (line: string) => parseDoctorArguments(line.split(' '));
 

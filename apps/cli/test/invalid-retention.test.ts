@@ -5,8 +5,8 @@ import { serveTeam } from '@vivarium/server';
 import { DAY_MS } from '@vivarium/timeline';
 import { expect, it, onTestFinished } from 'vitest';
 import { writeBackup } from '../../../packages/backups/test/written-backup.ts';
-import { Desktop, startStandalone, temporaryFolder } from '../../server/test/main/ensembles/desktop.ts';
-import { backupsOf } from '../src/backup-flags.ts';
+import { Desktop, startStandalone, temporaryFolder } from '../../server/test/connections/desktop.ts';
+import { backupsOf } from '../src/flags/backup-flags.ts';
 import { launcher, run } from './built.ts';
 
 interface Site {

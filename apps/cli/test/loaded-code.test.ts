@@ -20,7 +20,7 @@ function loadedBy(entry: string): string {
 const LARGE_PARTS = ['FST_ERR_', 'ajv/dist/runtime', 'DataTree = class'];
 const largePartsIn = (code: string): string[] => LARGE_PARTS.filter((part) => code.includes(part));
 
-it.each(['main.js', 'status-main.cjs', 'cli-command.js', 'server-command.js'])(
+it.each(['main.js', 'status-main.cjs', 'cli.js', 'zk-server.js'])(
   '%s of the bundle loads no web server, schema compiler or ZooKeeper server',
   (entry) => {
     expect(largePartsIn(loadedBy(entry))).toEqual([]);

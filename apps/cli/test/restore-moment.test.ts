@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest';
-import { parseMoment } from '../src/restore-moment.ts';
+import { parseMoment } from '../src/flags/restore-moment.ts';
 
 const NOW_MS = Date.parse('2026-12-26T14:00:00Z');
 

@@ -1,7 +1,7 @@
 import { ZooKeeper } from '@vivarium/client';
 import { Shell } from '@vivarium/shell';
 import { expect, it } from 'vitest';
-import { usesLostCharacters } from '../src/cli/script-lines.ts';
+import { usesLostCharacters } from '../src/commands/cli/script-lines.ts';
 
 const LOST = 'caf\ufffd';
 const shell = new Shell({

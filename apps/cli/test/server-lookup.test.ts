@@ -5,8 +5,8 @@ import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
-import { stopInBackground } from '../src/server/background.ts';
-import { configPath } from '../src/server/config-path.ts';
+import { stopInBackground } from '../src/commands/server/background.ts';
+import { configPath } from '../src/commands/server/config-path.ts';
 
 const APACHE = 'org.apache.zookeeper.server.quorum.QuorumPeerMain';
 /** A program that prints its pid and waits. */

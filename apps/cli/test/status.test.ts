@@ -8,7 +8,7 @@ import { ZooKeeper } from '@vivarium/client';
 import { lineLogger, startServer, zooConfigFrom } from '@vivarium/host';
 import { beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { SRVR_STANDALONE } from '../../../packages/observe/test/answers.ts';
-import { statusCommand } from '../src/status.ts';
+import { statusCommand } from '../src/commands/status/status.ts';
 
 const inMode = (mode: string): string => SRVR_STANDALONE.replace('standalone', mode);
 const ELECTING = 'This ZooKeeper instance is not currently serving requests\n';

@@ -8,8 +8,8 @@ import { join } from 'node:path';
 import { ZooKeeper } from '@vivarium/client';
 import { expect, it } from 'vitest';
 import { freePorts } from '../../../e2e/harness/free-port.ts';
-import { parseUpArguments } from '../src/up-flags.ts';
-import { UsageError } from '../src/usage-error.ts';
+import { parseUpArguments } from '../src/commands/up/up-flags.ts';
+import { UsageError } from '../src/flags/usage-error.ts';
 import { launcher, run } from './built.ts';
 
 it.each([

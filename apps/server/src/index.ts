@@ -1,34 +1,75 @@
-export { timeText } from '@vivarium/backups';
-export { CHOSEN_FORMATS, IMPORT_SOURCES_MAX } from '@vivarium/contract';
+export { maskRulesOf } from './auth/access/rules.ts';
 export { Accounts, accountName } from './auth/login/accounts.ts';
 export { ApiTokens, isTokenName } from './auth/login/api-tokens.ts';
 export { PASSWORD_MIN } from './auth/login/passwords.ts';
+export { markOf } from './backups/backup-settings.ts';
+export {
+  type ComparisonOutcome,
+  outcomeOf,
+  outcomesBetween,
+  outcomesOf,
+  type ZnodesByOutcome,
+} from './backups/compare/missing-writes.ts';
+export { readCopy } from './backups/compare/read-copy.ts';
+export { type BackupList, listBackups } from './backups/once/backup-list.ts';
+export { type BackupOutcome, backUpOnce } from './backups/once/backup-once.ts';
 export { type RestoredFolder, type RestoreOptions, restoreFolder } from './backups/restore/restore-folder.ts';
+export { stagePoint } from './backups/restore/stage-point.ts';
+export { leftOutOf, previewLines, resultLines } from './backups/restore/subtree-report.ts';
+export type { Author } from './base/author.ts';
+export { apiError, FaultError, tooLarge } from './base/faults.ts';
+export { namesOf } from './base/mask-pattern.ts';
 export { RIGHTS } from './base/principal.ts';
+export { oldTreeWarnings } from './features/applications/old-tree-warnings.ts';
 export { createDemo } from './features/demo/create-demo.ts';
+export { localizeCommon } from './health/engine/localize.ts';
+export {
+  type CheckOptions,
+  checkFiles,
+  type RepairOptions,
+  repairFiles,
+} from './health/files/check-files.ts';
 export { exitCodeOf, printReport, printSummary } from './health/report/print-report.ts';
+export { runStatus } from './health/report/read-status.ts';
 export { modeCell, type StatusReport } from './health/report/status-report.ts';
-export { type BackupList, listBackups } from './main/backup-list.ts';
-export { type BackupOutcome, backUpOnce } from './main/backup-once.ts';
-export { type CheckOptions, checkFiles, type RepairOptions, repairFiles } from './main/check-files.ts';
-export { compareCopies, compareWithFolder } from './main/compare-copies.ts';
+export { guardRoutes } from './http/routes/guard.ts';
+export { jobRoutes } from './http/routes/jobs.ts';
+export { transferRoutes } from './http/routes/transfer.ts';
+export type { Services } from './main/assemble.ts';
 export type { DashboardOptions } from './main/dashboard-options.ts';
 export { type DoctorOptions, runDoctor } from './main/doctor.ts';
-export { explainConnection } from './main/explain-connection.ts';
 export { openFiles } from './main/open-files.ts';
-export { folderReport } from './main/restore-report.ts';
-export { restoreSubtree, type SubtreeOptions } from './main/restore-subtree.ts';
+export { openUnserved, terminalAuthor, undoAdvice } from './main/open-unserved.ts';
 export { type Dashboard, startDashboard } from './main/start-dashboard.ts';
-export { runStatus } from './main/status.ts';
-export { type CheckedTeam, checkTeam } from './main/team/check-team.ts';
-export { type AccessQuestion, explainAccess } from './main/team/explain-access.ts';
-export { serveTeam, type TeamOptions, type TeamServer } from './main/team/serve-team.ts';
-export { readTeamFile } from './main/team/team-file.ts';
-export { type TerminalConsent, TerminalGuard } from './main/terminal-guard.ts';
-export type { CommandOptions } from './main/transfer/command-api.ts';
-export { exportTree } from './main/transfer/export-tree.ts';
-export { type ImportOptions, type ImportReport, importTree } from './main/transfer/import-tree.ts';
-export { checkUnlockReason } from './main/transfer/unlock.ts';
+export { serveTeam } from './main/team/serve-team.ts';
+export { ZipWriter } from './read-jobs/export/zip-writer.ts';
+export { connectedEnsemble, withWatch } from './source/connection/connected-ensemble.ts';
+export { explainConnection } from './source/connection/explain-connection.ts';
 export { type ResolvedFile, resolveFile } from './source/connection/resolve-ensemble.ts';
 export { discoveringChoice } from './source/ensemble/discovering-choice.ts';
 export { openTunnel } from './source/tunnels/tunnels.ts';
+export { explainFullDisk, openDataFolder } from './storage/state/data-folder.ts';
+export { checkTeam } from './team/check-team.ts';
+export { explainAccess } from './team/explain-access.ts';
+export { readTeamFile } from './team/team-file.ts';
+export { clientTree } from './tree/client-tree.ts';
+export { bulkReader } from './tree/tree-reader.ts';
+export { auditedChange } from './writes/guard/audited-change.ts';
+export { protectingPrefix } from './writes/guard/safe-mode.ts';
+export { wholeExport } from './writes/jobs/export-file.ts';
+export { countOf } from './writes/jobs/job-counts.ts';
+export type { JobBodies } from './writes/jobs/job-spec.ts';
+export { storedPlanOf } from './writes/plans/plan-of-job.ts';
+export { planRows } from './writes/plans/plan-rows.ts';
+export { edgeNotes, reasonOf, WARNINGS, warningLines, withConfirmedPath } from './writes/plans/plan-text.ts';
+export { type TerminalConsent, TerminalGuard } from './writes/shell/terminal-guard.ts';
+export { patternMatcher, patternsBelow, relativePatterns } from './writes/transfer/exclude-patterns.ts';
+export { DATA_FILE, isHiddenName, PARTIAL_COMMENT, PARTIAL_FILE } from './writes/transfer/folder-layout.ts';
+export { ATTRIBUTES_FILE, KEEP_FILE } from './writes/transfer/git-files.ts';
+export {
+  formatLeftOut,
+  type LeftOutLists,
+  noteLeftOutPath,
+  parseLeftOut,
+} from './writes/transfer/left-out.ts';
+export { placeBelow } from './writes/transfer/target-path.ts';

@@ -38,7 +38,21 @@ const ALLOWED: Record<string, readonly string[]> = {
     'scenarios',
   ],
   'apps/web': ['jute', 'timeline', 'values', 'contract', 'base'],
-  'apps/cli': ['timeline', 'base', 'platform', 'config', 'host', 'client', 'shell', 'server'],
+  'apps/cli': [
+    'jute',
+    'values',
+    'contract',
+    'applications',
+    'backups',
+    'timeline',
+    'base',
+    'platform',
+    'config',
+    'host',
+    'client',
+    'shell',
+    'server',
+  ],
 };
 /**
  * Layers within a source folder, lowest first. A folder may import itself and the layers before its own, types
@@ -74,8 +88,9 @@ const LAYERS: Record<string, readonly (readonly string[])[]> = {
     ['read-jobs', 'features'],
     ['backups'],
     ['history'],
-    ['health'],
+    ['health', 'connections'],
     ['http'],
+    ['team'],
     ['main'],
   ],
   'apps/server/src/writes': [

@@ -8,17 +8,24 @@ import { FURTHER_OPTIONS, flagsIn, flagsOf } from './flags.ts';
 
 /** The files in apps/cli/src that declare the flags of each command. */
 const DECLARED_IN: Readonly<Record<string, readonly string[]>> = {
-  up: ['up-flags', 'watch-flags', 'route-flags', 'serve-page', 'kerberos-flags', 'backup-flags'],
-  doctor: ['doctor'],
-  open: ['open', 'serve-page', 'check-files', 'source-flags'],
-  backup: ['backup'],
-  repair: ['repair', 'check-files'],
-  restore: ['restore', 'source-flags'],
-  serve: ['team/serve-command'],
-  access: ['team/access-command'],
-  account: ['login/account-command', 'login/login-store'],
-  token: ['login/token-command', 'login/login-store'],
-  cli: ['cli/cli-arguments', 'route-flags', 'kerberos-flags'],
+  up: [
+    'commands/up/up-flags',
+    'flags/watch-flags',
+    'flags/route-flags',
+    'terminal/serve-page',
+    'flags/kerberos-flags',
+    'flags/backup-flags',
+  ],
+  doctor: ['commands/doctor/doctor'],
+  open: ['commands/open/open', 'terminal/serve-page', 'terminal/reading-files', 'flags/source-flags'],
+  backup: ['commands/backup/backup'],
+  repair: ['commands/repair/repair', 'terminal/reading-files'],
+  restore: ['commands/restore/restore', 'flags/source-flags'],
+  serve: ['commands/serve/serve'],
+  access: ['commands/access/access'],
+  account: ['commands/account/account', 'flags/login-store'],
+  token: ['commands/token/token', 'flags/login-store'],
+  cli: ['commands/cli/cli-arguments', 'flags/route-flags', 'flags/kerberos-flags'],
 };
 
 const VARIABLES: readonly (readonly [name: string, fallback: string, meaning: string])[] = [

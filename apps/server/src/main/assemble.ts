@@ -6,6 +6,7 @@ import { Masks } from '../auth/access/masks.ts';
 import { type EnsembleRules, rulesNow, rulesOfOneWith } from '../auth/access/rules.ts';
 import { addressOf } from '../auth/public-address.ts';
 import type { EnsembleAuthorizer } from '../base/principal.ts';
+import type { StateSeparator } from '../connections/connection-host.ts';
 import { DemoRunner } from '../features/demo/demo-runner.ts';
 import type { HealthEngine } from '../health/engine/engine.ts';
 import { EnsembleSummary } from '../health/ensemble-summary.ts';
@@ -20,7 +21,6 @@ import { maskedSource } from '../source/masked-source.ts';
 import { capabilitiesOf } from '../source/source.ts';
 import { folderMeter } from '../storage/files/folder-use.ts';
 import { type EnsembleStorage, teamBrowserScope } from '../storage/state/ensemble-state.ts';
-import type { TreeObservation } from '../storage/state/tree-facts.ts';
 import { type PageState, StreamHub } from '../stream/hub.ts';
 import type { GuardedWrites } from '../writes/guard/guarded-writes.ts';
 import type { JobRunner } from '../writes/jobs/job-runner.ts';
@@ -34,12 +34,6 @@ import { type HistoryOptions, openHistory } from './history-services.ts';
 import { openClientViews, openOverview, openReaders, openSessions } from './read-services.ts';
 import type { SharedServices } from './shared.ts';
 import { openGuard, openJobs, type WriteServiceOptions } from './write-services.ts';
-
-/**
- * Creates separate stored state for a different ensemble that now answers at the configured addresses. Returns a
- * function that switches the dashboard to that state; call it only after the HTTP response has been sent.
- */
-export type StateSeparator = (tree: TreeObservation) => Promise<() => void>;
 
 export interface AssembleOptions extends WriteServiceOptions, HistoryOptions, HealthOptions, BackupOptions {
   readonly dataDir: string;

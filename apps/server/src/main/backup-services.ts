@@ -1,40 +1,18 @@
 import { createHash } from 'node:crypto';
 import { hostname } from 'node:os';
-import { join, resolve } from 'node:path';
-import {
-  checkRecipients,
-  type EnsembleMark,
-  folderStorage,
-  ManagedStore,
-  S3Storage,
-} from '@vivarium/backups';
-import { formatEndpoint } from '@vivarium/client';
-import { type DeclaredBackups, isLoopback, loadS3, readSecret } from '@vivarium/config';
+import { join } from 'node:path';
+import { type EnsembleMark, folderStorage, ManagedStore, S3Storage } from '@vivarium/backups';
+import type { DeclaredBackups } from '@vivarium/config';
 import { BackupService } from '../backups/backup-service.ts';
+import { markOf, NO_BACKUPS, sourcesOf } from '../backups/backup-settings.ts';
 import { backupsDirIn } from '../backups/connection-backups.ts';
 import { CurrentBackups } from '../backups/current-backups.ts';
-import { adminSource } from '../backups/make/admin-source.ts';
-import type { CaptureSource } from '../backups/make/capture.ts';
-import { tapSource } from '../backups/make/tap-source.ts';
 import { TransactionCopier } from '../backups/make/transaction-copier.ts';
-import { walkSource } from '../backups/make/walk-source.ts';
 import { hasOwnSettings, ScheduleFile, type ScheduleSettings, withSaved } from '../backups/saved-schedule.ts';
-import type { EnsembleClients } from '../source/connection/ensemble-clients.ts';
 import type { WatchedEnsemble } from '../source/ensemble/settings/watched-ensemble.ts';
-import type { LiveSource } from '../source/source.ts';
 import { KeyFile } from '../storage/files/key-file.ts';
 import type { EnsembleContext } from './context.ts';
-import type { BackupFlags } from './dashboard-options.ts';
 import type { SharedServices } from './shared.ts';
-
-export const NO_BACKUPS: DeclaredBackups = {
-  to: null,
-  s3: null,
-  everyMs: null,
-  at: null,
-  keep: null,
-  source: null,
-};
 
 export interface BackupOptions {
   readonly watched: WatchedEnsemble;
@@ -44,51 +22,6 @@ export interface BackupOptions {
   readonly backupName?: string | undefined;
   /** Whether the schedule that was set on the page applies. Only `vivarium up` follows it. */
   readonly hasSavedSchedule?: boolean;
-}
-
-/** Returns the settings of a file with the flags in their place. @throws ConfigError if a file of S3 or a key is unusable */
-export async function withFlags(declared = NO_BACKUPS, flags: BackupFlags = {}): Promise<DeclaredBackups> {
-  const { to, s3File, everyMs = null, at = null, keep = declared.keep, source = declared.source } = flags;
-  const merged = {
-    ...declared,
-    ...(to === undefined ? {} : { to: resolve(to), s3: null }),
-    ...(s3File === undefined ? {} : { to: null, s3: await loadS3(s3File) }),
-    ...((everyMs ?? at) === null ? {} : { everyMs, at }),
-    keep,
-    source,
-    encryptTo: flags.encryptTo ?? declared.encryptTo ?? [],
-    ...(flags.encryptTo === undefined ? {} : { isKeyMissing: false }),
-    transactions: flags.transactions ?? declared.transactions ?? true,
-  };
-  await checkRecipients(merged.encryptTo);
-  for (const key of ['accessKey', 'secretKey', 'sessionToken'] as const)
-    if (merged.s3?.[key]) readSecret(merged.s3[key], `s3.${key}`);
-  return merged;
-}
-
-export function markOf(
-  { servers, chroot, tunnel, addresses }: EnsembleClients,
-  name: string | null,
-): EnsembleMark {
-  if (tunnel !== null) return { name, servers: addresses.toSorted(), chroot };
-  // A loopback address is another server on each machine.
-  const named = servers.map(({ host, port }) => ({ host: isLoopback(host) ? hostname() : host, port }));
-  return { name, servers: named.map((each) => formatEndpoint(each).toLowerCase()).sort(), chroot };
-}
-
-/** Returns the sources of a backup, best first. `live` and `history` are needed only for the tap. */
-export function sourcesOf(
-  { quorumObserver, adminPorts, embedded }: WatchedEnsemble,
-  clients: EnsembleClients,
-  live: LiveSource | null,
-  ownPorts: () => readonly number[],
-  history: string | null = null,
-): CaptureSource[] {
-  return [
-    tapSource(quorumObserver?.tap === true ? live : null, clients.chroot, history),
-    adminSource({ clients, port: adminPorts?.zookeeper ?? null, isEmbedded: embedded, ownPorts }),
-    walkSource(clients.chroot),
-  ];
 }
 
 export async function openBackups(

@@ -1,18 +1,10 @@
-import type { DeclaredBackups } from '@vivarium/config';
 import type { EnsembleSize } from '@vivarium/host';
+import type { BackupFlags } from '../backups/backup-settings.ts';
 import type { DemoSize } from '../features/demo/demo-runner.ts';
-import type { ConnectionFlags } from '../source/connection/connection-description.ts';
-
-/** Flags about backups. They have priority over `backups:` in the file of the connection. */
-export type BackupFlags = {
-  readonly [Key in Exclude<keyof DeclaredBackups, 's3'>]?: NonNullable<DeclaredBackups[Key]> | undefined;
-} & {
-  /** YAML file with the keys of `s3:`. */
-  readonly s3File?: string | undefined;
-};
+import type { CommandConnection } from '../source/connection/connection-description.ts';
 
 /** Options of `vivarium up`. */
-export interface DashboardOptions extends ConnectionFlags {
+export interface DashboardOptions extends CommandConnection {
   /**
    * HTTP port of the dashboard. Default: 8080 or the next free port. With 0, the dashboard and the embedded members all
    * use arbitrary free ports.
@@ -23,8 +15,6 @@ export interface DashboardOptions extends ConnectionFlags {
    * loopback address alone.
    */
   readonly isPublishedOnLoopback?: boolean;
-  /** Default: `.vivarium` in the working folder. */
-  readonly dataDir?: string;
   /**
    * Number of voters and observers to start in this process. Default: as many as the data directory has, or 3 voters
    * and 1 observer if the directory is new. 1 voter and 0 observers give a standalone server.
@@ -45,8 +35,6 @@ export interface DashboardOptions extends ConnectionFlags {
   readonly settings?: Readonly<Record<string, string>>;
   /** Whether to open only the connections that were made on the page, and start no embedded ensemble. */
   readonly isSavedOnly?: boolean;
-  /** Interrupts the wait for a tunnel or for the demo. */
-  readonly signal?: AbortSignal;
   /** Demo to run on the embedded members; `true` means `small`. Default: no demo. */
   readonly demo?: boolean | DemoSize;
   /**
@@ -56,6 +44,4 @@ export interface DashboardOptions extends ConnectionFlags {
   readonly alertsFile?: string;
   /** Default: the schedule that was set on the page, and backups from the page go into the data folder. */
   readonly backups?: BackupFlags;
-  /** Prints lines for the user. Default: standard output. */
-  readonly print?: (line: string) => void;
 }

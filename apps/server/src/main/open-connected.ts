@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import type { DeclaredAlerts, DeclaredBackups } from '@vivarium/config';
 import type { SafeMode } from '@vivarium/contract';
 import { carrySchedule } from '../backups/connection-backups.ts';
+import type { HostOutput, ServeOptions, StateSeparator } from '../connections/connection-host.ts';
 import { type ConnectedEnsemble, labelOf } from '../source/connection/connected-ensemble.ts';
 import { connectedWatch } from '../source/ensemble/settings/watch-settings.ts';
 import { isRandomName } from '../storage/state/ensemble-state.ts';
@@ -11,17 +12,12 @@ import {
   openSeparateState,
   twinFolders,
 } from '../storage/state/open-state.ts';
-import type { StateSeparator } from './assemble.ts';
 import type { DashboardServer, EnsembleOptions, ServedEnsemble } from './server.ts';
 
 /** The part of a server that holds its ensembles. A command has one without HTTP. */
-export type EnsembleHost = Pick<
-  DashboardServer,
-  'shared' | 'added' | 'ensembles' | 'port' | 'add' | 'replace' | 'remove' | 'setFailed'
->;
+export type EnsembleHost = Pick<DashboardServer, 'shared' | 'added' | 'add' | 'replace'>;
 
-export interface PageOptions {
-  readonly dataDir: string;
+export interface PageOptions extends HostOutput, ServeOptions {
   readonly alerts?: DeclaredAlerts | undefined;
   readonly alertsFile?: string | undefined;
   /** Default: as the ensemble declares them. */
@@ -30,19 +26,10 @@ export interface PageOptions {
   readonly defaultMode?: SafeMode | undefined;
   /** See `HealthOptions.checkUpMs`. */
   readonly checkUpMs?: number;
-  /** Whether the dashboard takes the place of the running one with the same name. */
-  readonly isRestart?: boolean;
-  /** Default: the page address stays, and gets fresh state until the process ends. */
-  readonly separate?: StateSeparator;
-  /** Runs once the ensemble's records are open. Nothing is served before it resolves. */
-  readonly beforeServing?: (opened: OpenedState) => Promise<void>;
   /** See `WriteOptions.configWarnings`. */
   readonly configWarnings?: readonly string[];
   /** See `WriteOptions.warn`. Default: prints the warning. */
   readonly warn?: (warning: string) => void;
-  /** Prints lines for the person who runs the server. */
-  readonly print: (line: string) => void;
-  readonly log: (text: string) => void;
 }
 
 /** Serves the dashboard of an external ensemble. Each such ensemble stores its state in its own folder. */

@@ -2,13 +2,14 @@ import { userInfo } from 'node:os';
 import { setTimeout as delay } from 'node:timers/promises';
 import { StartError } from '@vivarium/host';
 import type { CloseStack } from '@vivarium/platform';
+import { NO_BACKUPS } from '../backups/backup-settings.ts';
 import type { Author } from '../base/author.ts';
 import { RIGHTS } from '../base/principal.ts';
+import { AddedEnsembles } from '../connections/added-ensembles.ts';
+import type { ConnectionHost } from '../connections/connection-host.ts';
 import { type ConnectedEnsemble, withWatch } from '../source/connection/connected-ensemble.ts';
 import { inheritLock, type OpenedState, twinFolders } from '../storage/state/open-state.ts';
 import { assembleServices, type Services } from './assemble.ts';
-import { NO_BACKUPS } from './backup-services.ts';
-import { AddedEnsembles } from './ensembles/added-ensembles.ts';
 import { type EnsembleHost, openConnected } from './open-connected.ts';
 import { openShared } from './shared.ts';
 
@@ -38,7 +39,7 @@ export async function openUnserved(
   const unsupported = (): never => {
     throw new Error('a command opens exactly one ensemble');
   };
-  const server: EnsembleHost = {
+  const server: EnsembleHost & ConnectionHost = {
     shared,
     // The saved connections are never opened here, but their tags hold.
     get added() {
@@ -53,6 +54,7 @@ export async function openUnserved(
       return { name: deps.name, deps };
     },
     replace: unsupported,
+    serveSaved: unsupported,
     remove: unsupported,
     setFailed: unsupported,
   };

@@ -9,17 +9,20 @@ import { addressOf, basePathOf } from '../auth/public-address.ts';
 import { runDetached } from '../base/detach.ts';
 import type { Principal } from '../base/principal.ts';
 import { SerialQueue } from '../base/serial-queue.ts';
+import { AddedEnsembles } from '../connections/added-ensembles.ts';
+import type { ServeOptions } from '../connections/connection-host.ts';
 import type { DemoSize } from '../features/demo/demo-runner.ts';
 import { DemoStartup } from '../features/demo/demo-startup.ts';
+import { overloadReporter } from '../health/alerts/overload-reporter.ts';
 import type { NotRunningEnsemble } from '../health/ensemble-card.ts';
 import { dashboard, home } from '../http/app.ts';
 import { type Directory, Dispatcher, type UnavailableReason } from '../http/dispatcher/dispatcher.ts';
 import { LazyApp } from '../http/dispatcher/lazy-app.ts';
 import { compileAhead, lazyCompilers, STRICT } from '../http/lazy-compilers.ts';
+import type { ConnectedEnsemble } from '../source/connection/connected-ensemble.ts';
 import { notePagePort } from '../source/connection/refusal-cause.ts';
 import { type AssembleOptions, assembleServices, type Services } from './assemble.ts';
-import { AddedEnsembles } from './ensembles/added-ensembles.ts';
-import { overloadReporter } from './overload-reporter.ts';
+import { openConnected, type PageOptions } from './open-connected.ts';
 import { openShared, type SharedOptions, type SharedServices } from './shared.ts';
 import type { GuardFlags } from './write-services.ts';
 
@@ -58,6 +61,7 @@ export class DashboardServer {
   readonly added: AddedEnsembles | null;
   readonly #dispatcher: Dispatcher;
   readonly #stack: CloseStack;
+  readonly #page: PageOptions;
   readonly #guardFlags: GuardFlags;
   readonly #running = new Map<string, RunningEnsemble>();
   readonly #mounted: string[] = [];
@@ -77,6 +81,7 @@ export class DashboardServer {
     stack: CloseStack,
   ) {
     const { canAdd = false, alerts, alertsFile, dataDir, log, print = () => undefined } = options;
+    this.#page = { alerts, alertsFile, dataDir, print, log };
     this.shared = shared;
     this.#dispatcher = dispatcher;
     this.#stack = stack;
@@ -84,9 +89,7 @@ export class DashboardServer {
     setMaxListeners(0, this.#stopping.signal);
     this.#guardFlags = options.guardFlags ?? {};
     stack.defer(() => this.#removeAll());
-    this.added = canAdd
-      ? stack.use(new AddedEnsembles(this, { alerts, alertsFile, dataDir, print, log }))
-      : null;
+    this.added = canAdd ? stack.use(new AddedEnsembles(this, this.#page)) : null;
     shared.team?.onFault?.(() => {
       for (const { deps } of this.ensembles)
         deps.hub.publish({ kind: 'guard', guard: deps.writes.safeMode.view });
@@ -213,6 +216,10 @@ export class DashboardServer {
     return started.finally(() => {
       this.#queuedStarts -= 1;
     });
+  }
+
+  serveSaved(external: ConnectedEnsemble, options: ServeOptions): Promise<ServedEnsemble> {
+    return openConnected(this, external, { ...this.#page, ...options });
   }
 
   /** Rejects the starts that are still waiting, so that a shutdown need not wait for them. */

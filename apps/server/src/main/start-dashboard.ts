@@ -5,16 +5,16 @@ import { isInvalidKeep, loadAlerts, unreadVariables, widenedPath } from '@vivari
 import type { Right } from '@vivarium/contract';
 import { EmbeddedEnsemble, lineLogger } from '@vivarium/host';
 import { CloseStack, DEFAULT_DATA_DIR, durabilityWarning, isPortTaken } from '@vivarium/platform';
+import { withFlags } from '../backups/backup-settings.ts';
 import { KNOWN_RULES, unusedRules } from '../health/rule-settings.ts';
 import { type ConnectedEnsemble, connectedEnsemble } from '../source/connection/connected-ensemble.ts';
 import { embeddedWatch } from '../source/ensemble/settings/watch-settings.ts';
 import { isLoginPending, isUnreachable } from '../source/tunnels/faults.ts';
 import { kubeLogins } from '../source/tunnels/kube-logins.ts';
 import { openServerLog } from '../storage/files/server-log.ts';
+import { explainFullDisk, openDataFolder } from '../storage/state/data-folder.ts';
 import { openEmbeddedState } from '../storage/state/open-state.ts';
-import { withFlags } from './backup-services.ts';
 import type { DashboardOptions } from './dashboard-options.ts';
-import { explainFullDisk, openDataFolder } from './data-folder.ts';
 import { openConnected, type PageOptions } from './open-connected.ts';
 import { DashboardServer } from './server.ts';
 

@@ -17,7 +17,7 @@ import { NO_NODE, Prng } from '@vivarium/engine';
 import { operatorMessage, type RunningServer, startServer, zooConfigFrom } from '@vivarium/host';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { recovered } from '../../../../packages/backups/test/folders.ts';
-import { checkFiles, repairFiles } from '../../src/main/check-files.ts';
+import { checkFiles, repairFiles } from '../../src/health/files/check-files.ts';
 import { apacheFile, dataOf, type LoggedRecord, recordsOf, writeZnodes } from './written-logs.ts';
 
 const SEED = Number(process.env.VIVARIUM_PROPERTY_SEED ?? 20_261_230);

@@ -19,10 +19,10 @@ import { Value } from 'typebox/value';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { LOG, recovered, spoil, writeMember } from '../../../../packages/backups/test/folders.ts';
 import { readCopy } from '../../src/backups/compare/read-copy.ts';
+import { repairFiles } from '../../src/health/files/check-files.ts';
 import { FilesCheck } from '../../src/health/files/files-check.ts';
 import { filesReport } from '../../src/health/report/files-report.ts';
 import { exitCodeOf, printReport } from '../../src/health/report/print-report.ts';
-import { repairFiles } from '../../src/main/check-files.ts';
 
 const THREE = ['zk-1', 'zk-2', 'zk-3'];
 /** With a jute.maxbuffer of 1,024 bytes, the end of this session is oversized. */

@@ -18,7 +18,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { amend, writeBackup } from '../../../../packages/backups/test/written-backup.ts';
 import { backUpAndPrune } from '../../src/backups/cycle.ts';
 import { takeBackup } from '../../src/backups/make/take-backup.ts';
-import { listBackups } from '../../src/main/backup-list.ts';
+import { listBackups } from '../../src/backups/once/backup-list.ts';
 import { NO_ENSEMBLE, RUN } from './no-ensemble.ts';
 
 const FULL = Object.assign(new Error('no space'), { code: 'ENOSPC', errno: -28 });

@@ -21,8 +21,8 @@ import { digestIdOf } from '@vivarium/jute';
 import { generateIdentity, identityToRecipient } from 'age-encryption';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { freePorts } from '../../../../e2e/harness/free-port.ts';
-import { listBackups } from '../../src/main/backup-list.ts';
-import { type BackupOnceOptions, backUpOnce } from '../../src/main/backup-once.ts';
+import { listBackups } from '../../src/backups/once/backup-list.ts';
+import { type BackupOnceOptions, backUpOnce } from '../../src/backups/once/backup-once.ts';
 import { fakeS3 } from './fake-s3.ts';
 
 const NOTHING = { allMs: 0, dailyMs: 0, weeklyMs: 0 };

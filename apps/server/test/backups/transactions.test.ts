@@ -17,12 +17,12 @@ import { generateIdentity, identityToRecipient } from 'age-encryption';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { Entries } from '../../../../packages/observe/test/entries.ts';
 import { BackupService } from '../../src/backups/backup-service.ts';
+import { NO_BACKUPS } from '../../src/backups/backup-settings.ts';
 import { backUpAndPrune } from '../../src/backups/cycle.ts';
 import { takeBackup } from '../../src/backups/make/take-backup.ts';
 import { type TappedSource, tapSource } from '../../src/backups/make/tap-source.ts';
 import { TransactionCopier } from '../../src/backups/make/transaction-copier.ts';
-import { listBackups } from '../../src/main/backup-list.ts';
-import { NO_BACKUPS } from '../../src/main/backup-services.ts';
+import { listBackups } from '../../src/backups/once/backup-list.ts';
 import { NO_ENSEMBLE, RUN } from './no-ensemble.ts';
 
 let dir: string;

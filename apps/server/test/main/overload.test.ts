@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { StalledProcess } from '../../../../packages/observe/test/stalled-process.ts';
 import { EventLoopDelay } from '../../src/base/event-loop-delay.ts';
-import { overloadReporter } from '../../src/main/overload-reporter.ts';
+import { overloadReporter } from '../../src/health/alerts/overload-reporter.ts';
 
 let host: StalledProcess;
 let delay: EventLoopDelay;

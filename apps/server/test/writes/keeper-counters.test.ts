@@ -13,7 +13,7 @@ import type {
 } from '@vivarium/contract';
 import { lineLogger, startServer, zooConfigFrom } from '@vivarium/host';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { backUpOnce } from '../../src/main/backup-once.ts';
+import { backUpOnce } from '../../src/backups/once/backup-once.ts';
 import { type Asker, countOf } from '../asker.ts';
 import { type KeeperDashboard, startKeeperDashboard } from '../keeper-dashboard.ts';
 

@@ -152,8 +152,8 @@ const DASHBOARD_STAGES: StageDefinition[] = [
       ...['auth/access', 'main/guards', 'writes/acl', 'writes/guard'].map(
         (each) => `apps/server/test/${each}/`,
       ),
-      'apps/server/test/main/ensembles/guard-flags',
-      'apps/server/test/main/ensembles/shared-lock',
+      'apps/server/test/connections/guard-flags',
+      'apps/server/test/connections/shared-lock',
       'apps/server/test/main/team/mistyped-guards',
       'apps/server/test/writes/plans/prune',
       'packages/host/test/admin/',

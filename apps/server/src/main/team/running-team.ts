@@ -3,11 +3,11 @@ import { tuneForFleet } from '../../base/garbage-collection.ts';
 import type { EventLogger } from '../../base/log-event.ts';
 import { hasSignIn } from '../../http/session/no-session.ts';
 import { openServerLog, type ServerLog } from '../../storage/files/server-log.ts';
+import { AccessAudit } from '../../team/access-audit.ts';
+import type { TeamFile } from '../../team/team-file.ts';
 import { DashboardServer } from '../server.ts';
-import { AccessAudit } from './access-audit.ts';
 import { MonitorPort } from './monitor-port.ts';
 import { TeamEnsembles } from './team-ensembles.ts';
-import type { TeamFile } from './team-file.ts';
 
 interface Output {
   readonly logEvent: EventLogger;

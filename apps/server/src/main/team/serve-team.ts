@@ -1,10 +1,10 @@
 import type { TeamSource } from '@vivarium/config';
 import { CloseStack } from '@vivarium/platform';
-import { explainFullDisk, openDataFolder } from '../data-folder.ts';
-import { readFirstAccount, storeFirstAccount } from './first-account.ts';
-import { jsonLines } from './log-lines.ts';
+import { explainFullDisk, openDataFolder } from '../../storage/state/data-folder.ts';
+import { readFirstAccount, storeFirstAccount } from '../../team/first-account.ts';
+import { jsonLines } from '../../team/log-lines.ts';
+import { TeamFile } from '../../team/team-file.ts';
 import { RunningTeam } from './running-team.ts';
-import { TeamFile } from './team-file.ts';
 
 export interface TeamOptions {
   /** The configuration file, or the variables that stand for it. */

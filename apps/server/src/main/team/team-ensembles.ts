@@ -1,11 +1,11 @@
 import type { DeclaredEnsemble, DeclaredTeam } from '@vivarium/config';
 import type { EventLogger } from '../../base/log-event.ts';
 import { type ConnectedEnsemble, declaredEnsemble } from '../../source/connection/connected-ensemble.ts';
+import { allMasksOf, describeVisibleValues } from '../../team/guard-lines.ts';
+import type { TeamFile } from '../../team/team-file.ts';
+import { TwinSearch } from '../../team/twin-search.ts';
 import { openConnected } from '../open-connected.ts';
 import type { DashboardServer } from '../server.ts';
-import { allMasksOf, describeVisibleValues } from './guard-lines.ts';
-import type { TeamFile } from './team-file.ts';
-import { TwinSearch } from './twin-search.ts';
 
 export interface TeamEnsemblesOptions {
   readonly server: DashboardServer;

@@ -65,6 +65,16 @@ export interface ConnectionFlags extends Overrides, RouteOptions {
   readonly clientFiles?: readonly string[];
 }
 
+/** The connection of a command. */
+export interface CommandConnection extends ConnectionFlags {
+  /** Default: `.vivarium` in the working folder. */
+  readonly dataDir?: string;
+  /** Interrupts the command, such as its wait for a tunnel. */
+  readonly signal?: AbortSignal;
+  /** Prints lines for the user. */
+  readonly print?: (line: string) => void;
+}
+
 /** Returns the description of a connection that has only addresses. */
 export function plainConnection(connect: string): ConnectionDescription {
   return {

@@ -6,7 +6,7 @@ import { ZooKeeper } from '@vivarium/client';
 import type { GuardView } from '@vivarium/contract';
 import { lineLogger, startServer, zooConfigFrom } from '@vivarium/host';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { checkTeam } from '../../../src/main/team/check-team.ts';
+import { checkTeam } from '../../../src/team/check-team.ts';
 import { seeded } from '../../seeded.ts';
 import { ADDRESSES, GUARDS, type Guard, LOCKS, TREE, write } from './guards.ts';
 import { type Started, type Typed, WAYS, type Way } from './ways.ts';

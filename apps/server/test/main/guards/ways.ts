@@ -9,8 +9,8 @@ import { ApiTokens } from '../../../src/auth/login/api-tokens.ts';
 import { startDashboard } from '../../../src/main/start-dashboard.ts';
 import { serveTeam } from '../../../src/main/team/serve-team.ts';
 import { Asker } from '../../asker.ts';
+import { formOf, temporaryFolder } from '../../connections/desktop.ts';
 import { enter } from '../../dashboard.ts';
-import { formOf, temporaryFolder } from '../ensembles/desktop.ts';
 import type { Guard, Users } from './guards.ts';
 
 /** A guard as somebody typed it. */

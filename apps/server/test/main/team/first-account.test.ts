@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { Accounts } from '../../../src/auth/login/accounts.ts';
-import { readFirstAccount, storeFirstAccount } from '../../../src/main/team/first-account.ts';
+import { readFirstAccount, storeFirstAccount } from '../../../src/team/first-account.ts';
 
 it('renews the password of the first account from its file, and refuses a short one', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'vivarium-account-'));

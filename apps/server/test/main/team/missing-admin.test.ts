@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { Accounts } from '../../../src/auth/login/accounts.ts';
-import { checkTeam } from '../../../src/main/team/check-team.ts';
-import { TeamFile } from '../../../src/main/team/team-file.ts';
+import { checkTeam } from '../../../src/team/check-team.ts';
+import { TeamFile } from '../../../src/team/team-file.ts';
 
 const WARNING = /vivarium\.yaml:5:\d+.*no admin has an account.*local:rot.*vivarium account add/;
 

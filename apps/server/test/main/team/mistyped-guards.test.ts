@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { rulesOfOne } from '../../../src/auth/access/rules.ts';
 import { protectedBelow } from '../../../src/base/chroot.ts';
 import { startDashboard } from '../../../src/main/start-dashboard.ts';
-import { checkTeam } from '../../../src/main/team/check-team.ts';
+import { checkTeam } from '../../../src/team/check-team.ts';
 import { send } from '../../send.ts';
 import { create, type ServedFile, serveFile } from './team-server.ts';
 

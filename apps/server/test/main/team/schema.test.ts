@@ -5,7 +5,7 @@ import { TEAM_SCHEMA } from '@vivarium/config';
 import type { TSchema } from 'typebox';
 import { afterAll, describe, expect, it } from 'vitest';
 import { matchesSchema } from '../../../src/base/matches-schema.ts';
-import { readTeamFile } from '../../../src/main/team/team-file.ts';
+import { readTeamFile } from '../../../src/team/team-file.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'team-schema-'));
 afterAll(() => rmSync(folder, { recursive: true }));

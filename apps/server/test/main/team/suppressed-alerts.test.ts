@@ -2,7 +2,7 @@
 import type { AlertSuppression, AlertsView, HealthView } from '@vivarium/contract';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { until } from '../../../../../e2e/harness/until.ts';
-import { checkTeam } from '../../../src/main/team/check-team.ts';
+import { checkTeam } from '../../../src/team/check-team.ts';
 import { create, type ServedFile, serveFile } from './team-server.ts';
 
 const YAML = `ensembles:

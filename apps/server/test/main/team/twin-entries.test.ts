@@ -3,7 +3,7 @@ import { type AddressInfo, connect, createServer } from 'node:net';
 import { pipeline } from 'node:stream';
 import type { GuardView, NodeView } from '@vivarium/contract';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import { checkTeam } from '../../../src/main/team/check-team.ts';
+import { checkTeam } from '../../../src/team/check-team.ts';
 import { closedPort } from '../../source/connection/secure-member.ts';
 import { create, type ServedFile, serveFile } from './team-server.ts';
 

@@ -3,11 +3,11 @@ import { execFileSync } from 'node:child_process';
 import { createServer } from 'node:net';
 import { ZooKeeper } from '@vivarium/client';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { explainConnection } from '../../../src/main/explain-connection.ts';
 import {
   type EnsembleClientOptions,
   EnsembleClients,
 } from '../../../src/source/connection/ensemble-clients.ts';
+import { explainConnection } from '../../../src/source/connection/explain-connection.ts';
 import { checkServer } from '../../../src/source/connection/server-check.ts';
 import { closedPort, type SecureMember, startSecureMember } from './secure-member.ts';
 

@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { SshTransport } from '../../../src/source/tunnels/ssh.ts';
-import { temporaryFolder } from '../../main/ensembles/desktop.ts';
+import { temporaryFolder } from '../../connections/desktop.ts';
 
 it.each([
   ['administratively prohibited: open failed', 'sshHopForbidden', 'administratively prohibited'],

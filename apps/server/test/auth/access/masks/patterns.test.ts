@@ -3,8 +3,8 @@ import { isWithin, movedPath } from '@vivarium/jute';
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { rulesOf } from '../../../../src/auth/access/rules.ts';
-import { guardLines } from '../../../../src/main/team/guard-lines.ts';
 import { resolveEnsemble } from '../../../../src/source/connection/resolve-ensemble.ts';
+import { guardLines } from '../../../../src/team/guard-lines.ts';
 import { declared, TestSettings } from '../team.ts';
 
 const pathOf = (names: string[], most: number) =>
