@@ -56,12 +56,7 @@ export async function startPrometheus(metricsAddress: string, settings: object =
     [`--config.file=${file}`, `--storage.tsdb.path=${directory}/data`, `--web.listen-address=${address}`],
     { stdio: 'ignore' },
   );
-  await until('Prometheus is ready', () =>
-    fetch(`http://${address}/-/ready`).then(
-      ({ ok }) => ok,
-      () => false,
-    ),
-  );
+  await untilReady('Prometheus', address);
   return {
     async query(query) {
       const response = await fetch(`http://${address}/api/v1/query?${new URLSearchParams({ query })}`);
@@ -71,4 +66,35 @@ export async function startPrometheus(metricsAddress: string, settings: object =
     },
     stop: () => void server.kill('SIGTERM'),
   };
+}
+
+/** Starts an Alertmanager that passes each alert that fires to `webhook` at once, in a notification of its own. */
+export async function startAlertmanager(webhook: string): Promise<{ address: string; stop(): void }> {
+  const directory = freshDirectory('alertmanager');
+  const file = join(directory, 'alertmanager.yml');
+  const address = `127.0.0.1:${await freePort()}`;
+  const route = { receiver: 'pager', group_by: ['...'], group_wait: '0s', group_interval: '2s' };
+  const receivers = [{ name: 'pager', webhook_configs: [{ url: webhook, send_resolved: false }] }];
+  writeFileSync(file, JSON.stringify({ route, receivers }));
+  const server = spawnGroup(
+    await prometheusProgram('prometheus-alertmanager'),
+    [
+      `--config.file=${file}`,
+      `--storage.path=${directory}/data`,
+      `--web.listen-address=${address}`,
+      '--cluster.listen-address=',
+    ],
+    { stdio: 'ignore' },
+  );
+  await untilReady('Alertmanager', address);
+  return { address, stop: () => void server.kill('SIGTERM') };
+}
+
+function untilReady(name: string, address: string): Promise<boolean> {
+  return until(`${name} is ready`, () =>
+    fetch(`http://${address}/-/ready`).then(
+      ({ ok }) => ok,
+      () => false,
+    ),
+  );
 }

@@ -39,6 +39,7 @@ import { kazooReconfigSuite } from './suites/kazoo-reconfig.ts';
 import { keeperSuite } from './suites/keeper.ts';
 import { kerberosSuite } from './suites/kerberos.ts';
 import { killsSuite } from './suites/kills.ts';
+import { maintenanceSuite } from './suites/maintenance-windows.ts';
 import { memberChangesSuite } from './suites/member-changes.ts';
 import { memberLoginsSuite } from './suites/member-logins.ts';
 import { membersWithTlsSuite } from './suites/members-with-tls.ts';
@@ -122,6 +123,7 @@ export const SUITES: readonly Suite[] = [
   kazooReconfigSuite,
   keeperSuite,
   kerberosSuite,
+  maintenanceSuite,
   memberChangesSuite,
   memberLoginsSuite,
   membersWithTlsSuite,

@@ -47,6 +47,26 @@ tests:
         alertname: ZooKeeperQuorumLost
         exp_alerts: []
 
+  - name: a maintenance window holds back its member's outage until it ends, and a lost quorum fires once
+    interval: 1m
+    input_series:
+      - series: 'vivarium_quorum{job="vivarium", instance="vivarium:9180", ensemble="prod"}'
+        values: 1 1 0 0 0 1 1 1 1 1 1
+      - series: 'vivarium_finding{job="vivarium", instance="vivarium:9180", ensemble="prod", rule="no-leader", level="now", subject="zk1,zk2,zk3", muted="false"}'
+        values: _ _ 1 1 1 stale
+      - series: 'vivarium_finding{job="vivarium", instance="vivarium:9180", ensemble="prod", rule="member-silent", level="now", subject="zk1", muted="true"}'
+        values: 1x7 stale
+      - series: 'vivarium_finding{job="vivarium", instance="vivarium:9180", ensemble="prod", rule="member-silent", level="now", subject="zk1", muted="false"}'
+        values: _x8 1 1 1
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertname=~"ZooKeeper.*"})
+        eval_time: 4m
+        exp_samples: [{ labels: '{alertname="ZooKeeperQuorumLost"}', value: 1 }]
+      - { expr: 'ALERTS{alertname=~"ZooKeeper.*"}', eval_time: 7m, exp_samples: [] }
+      - expr: count by (alertname, subject) (ALERTS{alertname=~"ZooKeeper.*", alertstate="firing"})
+        eval_time: 9m
+        exp_samples: [{ labels: '{alertname="ZooKeeperCriticalFinding", subject="zk1"}', value: 1 }]
+
   - name: an unreachable ensemble fires for the cause and not for its symptom
     interval: 1m
     input_series:

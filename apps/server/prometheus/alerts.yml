@@ -11,9 +11,13 @@ groups:
         annotations:
           summary: '{{ or $labels.ensemble $labels.instance }} does not have a working quorum. See the Health page.'
 
-      # Symptoms are left out, so that the alert names the cause.
+      # Symptoms are left out, so that the alert names the cause, and so is a lost quorum, which has the rule above.
+      # A finding that a maintenance window covers has muted="true", and does not count for vivarium_healthy.
       - alert: ZooKeeperCriticalFinding
-        expr: vivarium_finding{level="now", muted="false"} unless ignoring (level, muted, cause) vivarium_symptom
+        expr: |
+          vivarium_finding{level="now", muted="false"}
+          unless ignoring (level, muted, cause) vivarium_symptom
+          unless (vivarium_finding{rule="no-leader"} and ignoring (rule, level, subject, muted) vivarium_quorum == 0)
         for: 1m
         labels:
           severity: critical

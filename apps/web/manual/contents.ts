@@ -19,7 +19,15 @@ const CHAPTERS = [
   {
     en: 'Find and fix problems',
     zh: '发现并解决问题',
-    topics: ['health', 'applications', 'alerts', 'troubleshooting', 'recovery', 'data-folders'],
+    topics: [
+      'health',
+      'applications',
+      'alerts',
+      'maintenance',
+      'troubleshooting',
+      'recovery',
+      'data-folders',
+    ],
   },
   { en: 'Protect your data', zh: '保护数据', topics: ['backups', 'restore', 'migration'] },
   { en: 'Share the dashboard', zh: '团队共用', topics: ['team', 'kubernetes', 'prometheus', 'security'] },

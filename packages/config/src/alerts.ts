@@ -18,7 +18,11 @@ export interface DeclaredDestination {
   readonly secret?: SecretSource;
   /** Absent for English. */
   readonly language?: 'en' | 'zh';
+  /** The events that it receives in addition to alerts. */
+  readonly events?: readonly AlertEventKind[];
 }
+export type AlertEventKind = (typeof ALERT_EVENTS)[number];
+export const ALERT_EVENTS = ['failover', 'approval'] as const;
 export type DestinationKind = keyof typeof addresses;
 /** An alert rule. If `forMs` or `limit` is null, the rule's default value applies. */
 export type DeclaredRule = ValueOf<typeof rule>;
@@ -52,7 +56,11 @@ const destination = mapping('A destination and its options.', {
   ...addresses,
   secret: secret(`The bot's signing secret, for ${SIGNING.join(', ')}.`),
   language: choice(`Message language. Default: zh for ${CHINESE.join(', ')}, otherwise en.`, ['en', 'zh']),
-}).map(({ secret: key, language: written, ...urls }, at): DeclaredDestination => {
+  events: texts(
+    'Events to send in addition to alerts. Default: none.',
+    'failover (a completed failover) or approval (a job that is waiting for approval).',
+  ).map((names, at) => names.map((name) => chosen(name, ALERT_EVENTS, at))),
+}).map(({ secret: key, language: written, events, ...urls }, at): DeclaredDestination => {
   const kinds = Object.keys(addresses) as DestinationKind[];
   const [kind, second] = kinds.filter((each) => urls[each] !== null);
   if (kind === undefined || second !== undefined)
@@ -68,6 +76,7 @@ const destination = mapping('A destination and its options.', {
     place: at.key(kind).path,
     ...(key === null ? {} : { secret: key }),
     ...(language === null ? {} : { language }),
+    ...(events.length === 0 ? {} : { events }),
   };
 });
 

@@ -1,5 +1,12 @@
 export type { DeclaredAccess } from './access.ts';
-export type { DeclaredAlerts, DeclaredDestination, DeclaredRule, DestinationKind } from './alerts.ts';
+export {
+  ALERT_EVENTS,
+  type AlertEventKind,
+  type DeclaredAlerts,
+  type DeclaredDestination,
+  type DeclaredRule,
+  type DestinationKind,
+} from './alerts.ts';
 export type { DeclaredApplication } from './applications.ts';
 export {
   BACKUP_SOURCES,

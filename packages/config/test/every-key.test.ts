@@ -60,7 +60,7 @@ ensembles:
     - { name: mail, root: /mail, election: /mail/election }
 access: [{ role: editor, to: group:sre, on: tag:PROD, below: /payments }, { role: admin, to: local:ada, on: prod, backups: true }]
 alerts:
-  to: [{ webhook: https://example.com/hook }, { slack: { env: F } }, { alertmanager: { env: G } },
+  to: [{ webhook: https://example.com/hook }, { slack: { env: F }, events: [failover, approval] }, { alertmanager: { env: G } },
     { dingtalk: { env: H }, secret: { env: I }, language: en }, { feishu: { env: J } }, { lark: { env: K } }, { wecom: { env: L } }]
   rules: [{ when: fsync, for: 10s, limit: 200, advice: true, enabled: true, on: prod }]
 `);

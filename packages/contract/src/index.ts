@@ -95,6 +95,8 @@ export type * from './failover/outages.ts';
 export type * from './health/alerts.ts';
 export type * from './health/fix-steps.ts';
 export type * from './health/health.ts';
+export type * from './health/maintenance.ts';
+export * from './health/planned-work.ts';
 export type * from './jobs/bulk.ts';
 export type * from './jobs/compare.ts';
 export { compareBody } from './jobs/compare.ts';

@@ -1,4 +1,5 @@
 import type { DeclaredAlerts } from '@vivarium/config';
+import type { AlertView } from '@vivarium/contract';
 import type { CloseStack } from '@vivarium/platform';
 import type { MaskRules } from '../auth/access/rules.ts';
 import type { EnsembleStorage } from '../storage/state/ensemble-state.ts';
@@ -9,7 +10,11 @@ import type { RuleSetting } from './engine/checks.ts';
 import type { CollectorDeps } from './engine/collector.ts';
 import { HealthEngine } from './engine/engine.ts';
 import { FindingsFile } from './engine/findings-file.ts';
+import { isSameData } from './engine/is-same-data.ts';
 import { MuteStore } from './engine/mutes.ts';
+import { type MaintenanceState, NO_MAINTENANCE } from './facts/maintenance.ts';
+import { status } from './facts/status.ts';
+import { MaintenanceStore } from './maintenance/maintenance-store.ts';
 import { ensembleNames, settingsFor } from './rule-settings.ts';
 
 export interface HealthOptions {
@@ -39,6 +44,7 @@ export interface HealthDeps extends Omit<CollectorDeps, 'znodeCounts'> {
 interface HealthServices {
   readonly health: HealthEngine;
   readonly alerts: Alerts;
+  readonly maintenance: MaintenanceStore;
   /** Replaces the alert rules and destinations. Findings and firing alerts keep their state. */
   readonly applyAlertSettings: (declared: DeclaredAlerts | null) => void;
 }
@@ -59,12 +65,19 @@ export async function openHealth(
     );
   const settings = settingsOf(declared ?? null);
   const mutes = stack.use(await MuteStore.open({ dir: state.dir, audit, connection, wallMs }));
+  const members = () => deps.source.status.viewModel.view().members;
+  const maintenance = stack.use(
+    await MaintenanceStore.open({ dir: state.dir, name: names[0], members, audit, connection, wallMs }),
+  );
+  // The engine takes its first step before the alerts exist.
+  let firing = (): AlertView[] => stored.firing.map(({ alert }) => alert);
+  const maintenanceState = maintenanceStateReader(maintenance, () => firing());
   const findings =
     checkUpMs === undefined ? stack.use(await FindingsFile.open(state.dir, wallMs)) : undefined;
   const health = stack.use(
     new HealthEngine({
       settings,
-      deps: { ...deps, znodeCounts },
+      deps: { ...deps, znodeCounts, maintenanceState },
       hub,
       mutes,
       file: findings,
@@ -79,7 +92,10 @@ export async function openHealth(
         settings,
         declared: declared ?? null,
         alertsFile,
+        failovers: () => health.latest(status).value?.failovers ?? [],
+        windows: () => maintenance.windows,
         suppressionSources: () => ({
+          windows: maintenance.active,
           mutes: mutes.active,
           forgotten: deps.applications.forgotten,
           readsInBackground: deps.index.readsInBackground,
@@ -95,11 +111,24 @@ export async function openHealth(
       stored,
     ),
   );
+  firing = () => alerts.firing;
   const applyAlertSettings = (next: DeclaredAlerts | null): void => {
     const nextSettings = settingsOf(next);
     // Alerts that the new settings turn off must end before a new destination hears of them.
     health.reconfigure(nextSettings);
     alerts.reconfigure(next, nextSettings);
   };
-  return { health, alerts, applyAlertSettings };
+  return { health, alerts, maintenance, applyAlertSettings };
+}
+
+function maintenanceStateReader(store: MaintenanceStore, firing: () => AlertView[]): () => MaintenanceState {
+  let last = NO_MAINTENANCE;
+  return () => {
+    const { windows, active } = store;
+    if (windows.length === 0) return last;
+    const alerting = firing().map(({ rule, about }) => (about === null ? rule : `${rule} ${about}`));
+    const next = { windows, active, alerting };
+    if (!isSameData(next, last)) last = next;
+    return last;
+  };
 }

@@ -8,6 +8,7 @@ import { withPastRules } from '../auth/access/past-rules.ts';
 import { protectedBelow } from '../base/chroot.ts';
 import { ApplicationOwners } from '../features/applications/ownership/application-owners.ts';
 import { EnclosingApplication } from '../features/applications/ownership/enclosing-application.ts';
+import { approvalEvent } from '../health/alerts/events.ts';
 import { readHandlers } from '../read-jobs/read-handlers.ts';
 import type { WatchedEnsemble } from '../source/ensemble/settings/watched-ensemble.ts';
 import { missingFrom } from '../storage/state/missing-record.ts';
@@ -237,6 +238,9 @@ export async function openJobs(
     },
     permit: (job) => checks.permit(job.spec),
     wallMs,
+    onWaiting({ view, signal }, plan) {
+      if (!signal.aborted) alerts.sendEvent(approvalEvent(view, plan, wallMs()));
+    },
     onAlone: ({ spec }, { who }, reason) =>
       alerts.report('no-approval', `${spec.kind} ${spec.path} by ${who}: ${reason}`),
   });

@@ -13,6 +13,7 @@ export type ControlOp =
   | 'scenario'
   | 'mute'
   | 'unmute'
+  | `maintenance ${'start' | 'end'}`
   | 'forget'
   | 'unforget'
   | `backup ${'start' | 'pin' | 'unpin' | 'accept' | 'delete' | 'download' | 'schedule'}`

@@ -38,7 +38,10 @@ export const STORE_TEXTS = {
     lost: 'No scheduled backups are being made.',
     fix: 'Set the schedule again on the Backups page.',
   },
-  mutes: { lost: 'Muted findings will be shown and sent again.', fix: RESTORE },
+  mutes: {
+    lost: 'Its mutes or maintenance windows no longer apply, so their alerts will be sent.',
+    fix: RESTORE,
+  },
   events: { lost: 'Some or all earlier events are missing.', fix: RESTORE },
   metrics: { lost: 'The earlier metrics in this file are missing.', fix: RESTORE },
   job: {

@@ -2,6 +2,7 @@ import Type, { type Static } from 'typebox';
 import { localText } from '../local-text.ts';
 import { noExtraKeys, orNull, wallMs } from '../scalars.ts';
 import { findingLevel, muteView } from './health.ts';
+import { maintenanceWindow } from './maintenance.ts';
 
 /** Name of a rule, as written in the configuration file. */
 const alertRule = Type.String();
@@ -131,6 +132,7 @@ const alertSuppression = Type.Union([
     },
     noExtraKeys,
   ),
+  Type.Object({ kind: Type.Literal('maintenance'), window: maintenanceWindow }, noExtraKeys),
   /** An application that a user has declared retired. */
   Type.Object({ kind: Type.Literal('forgotten'), id: Type.String() }, noExtraKeys),
   Type.Object({ kind: Type.Literal('disabled'), ...ofRule }, noExtraKeys),

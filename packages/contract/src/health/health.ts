@@ -4,6 +4,7 @@ import { PASTED_CHARS_MAX, UNITS_NAMED_MAX } from '../limits.ts';
 import { localText } from '../local-text.ts';
 import { noExtraKeys, orNull, wallMs } from '../scalars.ts';
 import { procedure } from './fix-steps.ts';
+import { maintenanceWindow } from './maintenance.ts';
 
 const count = Type.Integer({ minimum: 0 });
 
@@ -43,7 +44,14 @@ const findingLink = Type.Object(
 export type FindingLink = Static<typeof findingLink>;
 
 export const muteView = Type.Object(
-  { reason: Type.String(), who: Type.String(), atMs: wallMs, untilMs: wallMs },
+  {
+    reason: Type.String(),
+    who: Type.String(),
+    atMs: wallMs,
+    untilMs: wallMs,
+    /** ID of the maintenance window, if the mute comes from one. */
+    window: Type.Optional(Type.String()),
+  },
   noExtraKeys,
 );
 export type MuteView = Static<typeof muteView>;
@@ -145,6 +153,8 @@ const live = {
   pendingProblems: Type.Optional(Type.Array(pendingProblem)),
   /** The limit in effect for each rule that has one, by the rule's id. */
   limits: Type.Record(Type.String(), Type.Number()),
+  /** The active maintenance windows, newest first. Absent if there are none. */
+  maintenance: Type.Optional(Type.Array(maintenanceWindow)),
 };
 
 /** The part of the health that every page gets through the stream. */

@@ -8,10 +8,16 @@ import {
   muteBody,
   unmuteBody,
 } from '../health/health.ts';
+import {
+  endMaintenanceBody,
+  maintenanceList,
+  maintenanceWindow,
+  startMaintenanceBody,
+} from '../health/maintenance.ts';
 import { PASTED_CHARS_MAX } from '../limits.ts';
 import type { RouteTable } from './route.ts';
 
-/** Findings with the rules that passed or could not be checked, the same as a report to download, and mutes. */
+/** Findings with the rules that passed or could not be checked, the same as a report, mutes and maintenance. */
 export const healthRoutes = {
   'GET /api/health': { right: 'view', isPublic: true, response: healthView },
   'GET /api/health/report': { right: 'view', query: healthReportQuery, gives: 'application/json' },
@@ -26,4 +32,17 @@ export const healthRoutes = {
   },
   'POST /api/health/mute': { right: 'operate', body: muteBody, response: healthView },
   'POST /api/health/unmute': { right: 'operate', body: unmuteBody, response: healthView },
+  'GET /api/maintenance': { right: 'view', isPublic: true, response: maintenanceList },
+  'POST /api/maintenance/start': {
+    right: 'operate',
+    isPublic: true,
+    body: startMaintenanceBody,
+    response: maintenanceWindow,
+  },
+  'POST /api/maintenance/end': {
+    right: 'operate',
+    isPublic: true,
+    body: endMaintenanceBody,
+    response: maintenanceWindow,
+  },
 } satisfies RouteTable;

@@ -167,6 +167,7 @@ export const SERVER_SUITES: StageDefinition[] = [
     'hand-overs',
     'kazoo reconfig',
     'kerberos',
+    'maintenance windows',
     'member logins',
     'members with TLS',
     'npm run dev',

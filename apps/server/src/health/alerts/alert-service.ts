@@ -1,5 +1,13 @@
 import type { DeclaredAlerts, DeclaredDestination } from '@vivarium/config';
-import type { AlertDelivery, AlertMessage, AlertsView, AlertView, DeliveryReason } from '@vivarium/contract';
+import type {
+  AlertDelivery,
+  AlertMessage,
+  AlertsView,
+  AlertView,
+  DeliveryReason,
+  FailoverSummary,
+  MaintenanceWindow,
+} from '@vivarium/contract';
 import { UNITS_NAMED_MAX } from '@vivarium/contract';
 import { HOUR_MS } from '@vivarium/timeline';
 import { runDetached } from '../../base/detach.ts';
@@ -8,6 +16,7 @@ import type { CollectorDeps } from '../engine/collector.ts';
 import type { HealthEngine } from '../engine/engine.ts';
 import { alertOf, alertsWithoutCheck, disabledAlerts, OVERLOADED } from '../rule-settings.ts';
 import { AlertChannel } from './channel.ts';
+import { type AlertEvent, FailoverEvents } from './events.ts';
 import { localize } from './localize.ts';
 import { hasSameAddress, isSameDestination, matchDestinations } from './match-destinations.ts';
 import { messageFor, type Sender, testMessageFor } from './message-forms.ts';
@@ -32,6 +41,8 @@ export interface Alerts {
   test(to: number): Promise<DeliveryReason | null | undefined>;
   /** Sends an alert for an event that has no duration, such as an admin's write without the required approval. */
   report(rule: 'no-approval', about: string): void;
+  /** Sends an event to the destinations that have subscribed to its kind. */
+  sendEvent(event: AlertEvent): void;
   /** Whether the configuration lets this ensemble send the alert about an overloaded process. */
   readonly mayReportOverload: boolean;
   readonly isReportingOverload: boolean;
@@ -51,6 +62,9 @@ export interface AlertsDeps extends Pick<CollectorDeps, 'znodeCounts'> {
   /** Alerts declared in the configuration file; null if there is no such file. */
   readonly declared: DeclaredAlerts | null;
   readonly alertsFile?: string | undefined;
+  readonly failovers: () => readonly FailoverSummary[];
+  /** Returns the active and the ended maintenance windows. */
+  readonly windows: () => readonly MaintenanceWindow[];
   readonly suppressionSources: () => SuppressionSources;
   /** The ensemble's name, and its tag as `tag:PROD` if it has one. */
   readonly names: readonly [string, ...string[]];
@@ -81,7 +95,16 @@ export class AlertService implements Alerts {
     this.#deps = deps;
     this.#file = file;
     this.#notifier = new Notifier(stored.firing);
-    this.#endSteps = health.onStep((results, view) => this.#announce(this.#notifier.step(results, view)));
+    const failovers = new FailoverEvents(
+      stored.messages,
+      deps.wallMs(),
+      stored.messages.length >= RETAINED_MESSAGES_MAX,
+    );
+    this.#endSteps = health.onStep((results, view) => {
+      this.#announce(this.#notifier.step(results, view));
+      for (const event of failovers.take(deps.failovers(), deps.windows(), view.checkedAtMs))
+        this.sendEvent(event);
+    });
     this.#channels = (declared?.to ?? []).map((destination) => this.#openChannel(destination));
     this.#messages = stored.messages;
     this.#overload = stored.overload ?? null;
@@ -123,7 +146,7 @@ export class AlertService implements Alerts {
       ],
       suppressions: listSuppressions(settings, disabledAlerts(declared, names), suppressionSources()),
       ...(alertsFile !== undefined && { file: alertsFile }),
-      firing: this.#firing,
+      firing: this.firing,
       messages: [...this.#messages],
       destinations: this.#channels.map(({ destination: { kind }, host, fault }) => ({
         kind,
@@ -150,6 +173,15 @@ export class AlertService implements Alerts {
       sinceMs: this.#deps.wallMs(),
       endedMs: null,
     });
+    this.#save();
+  }
+
+  sendEvent(event: AlertEvent): void {
+    const subscribers = this.#channels.flatMap(({ destination }, to) =>
+      destination.events?.includes(event.rule) ? to : [],
+    );
+    if (subscribers.length === 0) return;
+    this.#notify(event, subscribers);
     this.#save();
   }
 
@@ -207,7 +239,7 @@ export class AlertService implements Alerts {
     const added = this.#channels.flatMap(({ destination }, to) =>
       before.some((old) => hasSameAddress(old, destination)) ? [] : to,
     );
-    for (const alert of this.#firing) {
+    for (const alert of this.firing) {
       const unaware = added.filter((to) => !this.#isWaiting(alert, to));
       if (unaware.length === 0) continue;
       if (this.#notifier.findingsOf(alert)[0]?.mute) this.#notifier.makeReminderDue(alert);
@@ -263,7 +295,7 @@ export class AlertService implements Alerts {
     await this.#file.settled();
   }
 
-  get #firing(): AlertView[] {
+  get firing(): AlertView[] {
     return this.#notifier.firing.map(({ alert }) => alert).concat(this.#overload ?? []);
   }
 
@@ -348,7 +380,7 @@ export class AlertService implements Alerts {
   }
 
   #renew(): void {
-    const firing = this.#firing;
+    const firing = this.firing;
     if (firing.length === 0) return;
     for (const channel of this.#channels)
       if (channel.destination.kind === 'alertmanager')

@@ -3,6 +3,7 @@ import type { AlertView, Finding } from '@vivarium/contract';
 import { localizeCommon } from '../engine/localize.ts';
 import { fixLines, type ReportLine } from '../report/fix-lines.ts';
 import { reportedFindings } from '../report/report.ts';
+import { isEvent } from './events.ts';
 import { localize } from './localize.ts';
 
 /** Symptoms and units that a message names. */
@@ -17,6 +18,7 @@ export interface Details {
 /** Returns the first line of a message: the severity or the end, and the problem. */
 export function alertHeading(alert: AlertView, language: TextLanguage): string {
   const { level, endedMs, isUnconfirmed } = alert;
+  if (isEvent(alert)) return alert.text[language];
   return localize((t) => {
     const state = endedMs === null ? t.levels[level] : isUnconfirmed ? t.unconfirmed : t.resolved;
     return t.labelled(state, alert.text[language]);
@@ -24,13 +26,11 @@ export function alertHeading(alert: AlertView, language: TextLanguage): string {
 }
 
 /** Returns the ensemble of an alert, with its start or how long it lasted. */
-export function alertLocation(
-  { sinceMs, endedMs }: AlertView,
-  ensemble: string,
-  language: TextLanguage,
-): string {
+export function alertLocation(alert: AlertView, ensemble: string, language: TextLanguage): string {
+  const { sinceMs, endedMs } = alert;
   const minutes = Math.max(1, Math.round(((endedMs ?? sinceMs) - sinceMs) / 60_000));
   const since = new Date(sinceMs).toISOString();
+  if (isEvent(alert)) return localize((t) => t.where(ensemble, since))[language];
   return localize((t) => t.where(ensemble, endedMs === null ? t.since(since) : t.after(minutes)))[language];
 }
 

@@ -6,6 +6,7 @@ import { escapeInvisible } from '../report/print-report.ts';
 import { reportedFindings } from '../report/report.ts';
 import { alertDetails, alertHeading, alertLocation, type Details } from './alert-text.ts';
 import { CHAT_SERVICES, type ChatService, type ChatText } from './chat-services.ts';
+import { eventPage, isEvent } from './events.ts';
 import { labelSetsOf } from './label-sets.ts';
 import { localize } from './localize.ts';
 
@@ -52,7 +53,8 @@ export function messageFor(
   findings: readonly Finding[] = [],
 ): unknown {
   const text = alert.text[language];
-  const url = `${pageOf(sender)}/metrics?${momentOf(alert.sinceMs)}`;
+  const page = isEvent(alert) ? eventPage(alert) : `metrics?${momentOf(alert.sinceMs)}`;
+  const url = `${pageOf(sender)}/${page}`;
   const { rule, about, value, level, sinceMs, endedMs, newUnits, isUnconfirmed = false } = alert;
   const details = alertDetails(alert, findings, language);
   const chat = CHAT_SERVICES[kind];
@@ -65,7 +67,7 @@ export function messageFor(
         ...(labels.spreads === undefined ? {} : { spread: String(labels.spreads) }),
         alertname: `vivarium-${rule}`,
         ensemble: sender.ensemble,
-        ...(about === null ? {} : { member: about }),
+        ...(about === null ? {} : { [isEvent(alert) ? 'id' : 'member']: about }),
         severity: SEVERITIES[labels.level],
       },
       annotations: {
@@ -77,6 +79,21 @@ export function messageFor(
       endsAt: iso(endedMs ?? nowMs + ALERTMANAGER_KEEPS_MS),
       generatorURL: url,
     }));
+  }
+  if (isEvent(alert)) {
+    const { ensemble, title } = sender;
+    return {
+      version: 1,
+      state: 'event',
+      event: rule,
+      ensemble,
+      title,
+      id: about,
+      value,
+      text,
+      since: iso(sinceMs),
+      url,
+    };
   }
   const [finding, ...symptoms] = reportedFindings(findings, language);
   return {
@@ -140,10 +157,11 @@ function chatMessage(
 ) {
   const heading = alertHeading(alert, language);
   const location = alertLocation(alert, clipped(escapeInvisible(sender.title), TITLE_MAX), language);
+  const page = isEvent(alert) ? eventPage(alert) : undefined;
   const texts = choicesOf(details, language).map((lines) =>
-    chatText(heading, [location, ...lines.map(plainLine)], sender, language),
+    chatText(heading, [location, ...lines.map(plainLine)], sender, language, page),
   );
-  return chat.body(texts.find(chat.fits) ?? chatText(heading, [], sender, language));
+  return chat.body(texts.find(chat.fits) ?? chatText(heading, [], sender, language, page));
 }
 
 /** Every heading begins with "Vivarium", so that a bot can have it as its keyword. */
@@ -152,8 +170,9 @@ function chatText(
   lines: readonly string[],
   sender: Sender,
   language: TextLanguage,
+  page = 'health',
 ): ChatText {
-  const link = { text: localize((t) => t.open)[language], url: `${pageOf(sender)}/health` };
+  const link = { text: localize((t) => t.open)[language], url: `${pageOf(sender)}/${page}` };
   return { heading: `[Vivarium] ${clipped(escapeInvisible(heading), HEADING_MAX)}`, lines, link, language };
 }
 

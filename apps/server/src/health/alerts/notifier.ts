@@ -155,7 +155,8 @@ export class Notifier {
       alert.sent = { ...alert.sent, units: among(alert.sent.units, units) };
       if (alert.sent.units?.length === 0) return [];
     }
-    if (finding?.mute && !alert.sent) return [];
+    // The delay keeps running in a maintenance window, so that a problem that outlasts it alerts at its end.
+    if (finding?.mute && finding.mute.window === undefined && !alert.sent) return [];
     const isDue = this.#cycle.broken(keyOf(alert), alert, nowMs).phase === 'firing' && phase === 'firing';
     if (finding?.mute) return [];
     const { en, zh } = found.texts;
@@ -203,7 +204,9 @@ export class Notifier {
     const isConfirmed = !isUnobserved && sent?.isUnobserved === true && !alert.hasReportedFailure;
     alert.hasReportedFailure ||= !isUnobserved;
     const isQuiet = level === sent?.alert.level && alert.result && !sendsAlerts(alert.result, level);
-    if (sent !== undefined && (isQuiet || (!isConfirmed && !isRepeatDue(sent, level, added, crowd, nowMs)))) {
+    const needsMessage =
+      sent === undefined || (!isQuiet && (isConfirmed || isRepeatDue(sent, level, added, crowd, nowMs)));
+    if (!needsMessage) {
       // The text of a later outage would not fit the alert's start.
       if (eventMs > sinceMs) Object.assign(view, { text: sent.alert.text, value: sent.alert.value });
       alert.sent = { ...sent, alert: withEarlierLabels(view, sent.alert), units: retained, isUnobserved };

@@ -1,13 +1,14 @@
 // Whatever holds an alert back must stay in view for as long as it does. This module builds the one list of such
 // things, which Settings shows. A new way to suppress an alert needs a kind in `AlertSuppression`, and an entry here.
 
-import { type AlertSuppression, UNITS_NAMED_MAX } from '@vivarium/contract';
+import { type AlertSuppression, type MaintenanceWindow, UNITS_NAMED_MAX } from '@vivarium/contract';
 import type { RuleSetting } from '../engine/checks.ts';
 import type { Mute } from '../engine/mutes.ts';
 import { alertOf } from '../rule-settings.ts';
 
 /** The sources of an ensemble's alert suppressions, other than its alert rules. */
 export interface SuppressionSources {
+  readonly windows: readonly MaintenanceWindow[];
   readonly mutes: readonly Mute[];
   /** IDs of the forgotten applications. */
   readonly forgotten: readonly string[];
@@ -22,9 +23,10 @@ export interface SuppressionSources {
 export function listSuppressions(
   settings: readonly RuleSetting[],
   disabled: readonly string[],
-  { mutes, forgotten, readsInBackground, hasMasks }: SuppressionSources,
+  { windows, mutes, forgotten, readsInBackground, hasMasks }: SuppressionSources,
 ): AlertSuppression[] {
   return [
+    ...windows.map((window): AlertSuppression => ({ kind: 'maintenance', window })),
     ...mutes.map((mute) => describeMute(mute, settings, hasMasks)),
     ...forgotten.map((id): AlertSuppression => ({ kind: 'forgotten', id })),
     ...disabled.map((name): AlertSuppression => {

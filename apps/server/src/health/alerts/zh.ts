@@ -2,6 +2,16 @@ import { count } from '@vivarium/base';
 import type { en } from './en.ts';
 
 export const zh: typeof en = {
+  failover: ({ from, to, downtime, isPlanned }) =>
+    `${isPlanned ? '计划内的' : ''}故障切换已完成：${from === null ? `${to} 当选 leader` : `${to} 接替 ${from} 成为 leader`}。${downtime === null ? '未能测得写入中断时长' : `写入中断${downtime}`}`,
+  downtime: {
+    exact: (s) => ` ${s} 秒`,
+    about: (s) => `约 ${s} 秒`,
+    atLeast: (s) => `至少 ${s} 秒`,
+    atMost: (s) => `至多 ${s} 秒`,
+  },
+  approval: ({ kind, who, paths, nodes, until }) =>
+    `请在 ${until} 前审批：${who} 的 ${kind} 任务，将修改 ${paths} 中的 ${count(nodes)} 个节点`,
   noApproval: (about) => `未经另一人批准的写入：${about}`,
   levels: { now: '严重', soon: '警告', advice: '建议' },
   resolved: '已恢复',

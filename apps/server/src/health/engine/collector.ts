@@ -11,6 +11,7 @@ import type { SessionAliases } from '../../storage/session-aliases.ts';
 import type { StreamHub } from '../../stream/hub.ts';
 import type { IndexResult } from '../../tree/index/index-result.ts';
 import type { TreeIndex } from '../../tree/index/tree-index.ts';
+import type { MaintenanceState } from '../facts/maintenance.ts';
 import type { StallRecords } from './findings-file.ts';
 
 /** Why a fact, or a part of it, is missing. */
@@ -84,6 +85,8 @@ export interface CollectorDeps {
   readonly recipes: RecipeRegistry;
   readonly sessionEnds: SessionEnds;
   readonly missedElections?: () => readonly MissedElection[];
+  /** Returns the same object while nothing in it changes. */
+  readonly maintenanceState?: () => MaintenanceState;
   readonly loggedCoverage?: () => readonly SessionCoverage[];
   readonly demo: Pick<DemoRunner, 'view'>;
   readonly backups?: Pick<BackupService, 'health'>;

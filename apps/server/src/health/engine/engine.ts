@@ -17,6 +17,7 @@ import type { Author } from '../../base/author.ts';
 import { apiError } from '../../base/faults.ts';
 import { memoizedLast } from '../../base/memoized.ts';
 import type { StreamHub } from '../../stream/hub.ts';
+import { type MaintenanceState, NO_MAINTENANCE } from '../facts/maintenance.ts';
 import { hasJustReturned, status } from '../facts/status.ts';
 import { treeWalk } from '../facts/tree-walk.ts';
 import { CheckRunner, collectorsOf, type RuleResult, type RuleSetting, sendsAlerts } from './checks.ts';
@@ -70,6 +71,7 @@ export class HealthEngine {
       results: readonly RuleResult[],
       isUnreachable: boolean,
       names: string,
+      maintenance: MaintenanceState,
       ..._otherInputs: unknown[]
     ): HealthSummary => {
       const { mutes } = this.#options;
@@ -77,6 +79,7 @@ export class HealthEngine {
         results,
         muteOf: mutes.of,
         isMuted: mutes.covers,
+        maintenance,
         isUnreachable,
         returned: names === '' ? [] : names.split(' '),
       });
@@ -120,8 +123,8 @@ export class HealthEngine {
   }
 
   get state(): HealthState {
-    const { verdict, findings, pendingProblems = [], limits } = this.#view;
-    return { verdict, findings, pendingProblems, limits };
+    const { verdict, findings, pendingProblems = [], limits, maintenance } = this.#view;
+    return { verdict, findings, pendingProblems, limits, ...(maintenance && { maintenance }) };
   }
 
   /** The readings from which the findings come. */
@@ -170,7 +173,7 @@ export class HealthEngine {
     return this.evaluate();
   }
 
-  /** Takes a step at once, for a page that has just opened the Overview. */
+  /** Takes a step at once, for a page that has just opened the Overview, or after a maintenance window changed. */
   refresh(): void {
     this.#step();
   }
@@ -232,7 +235,15 @@ export class HealthEngine {
     const members =
       this.#options.checkUpMs === undefined ? (this.#facts.peek(status).value?.members ?? []) : [];
     const returned = members.filter((each) => hasJustReturned(each, checkedAtMs)).map(({ name }) => name);
-    const health = this.#summaryOf(results, isUnreachable, returned.join(' '), mutes.active, line);
+    const maintenance = deps.maintenanceState?.() ?? NO_MAINTENANCE;
+    const health = this.#summaryOf(
+      results,
+      isUnreachable,
+      returned.join(' '),
+      maintenance,
+      mutes.active,
+      line,
+    );
     const hasChanged = health !== this.#summary;
     this.#options.file?.update(this.#checks.starts);
     this.#results = results;

@@ -10,6 +10,8 @@ import type {
   UncheckedRule,
 } from '@vivarium/contract';
 import { UNITS_NAMED_MAX } from '@vivarium/contract';
+import { type MaintenanceState, NO_MAINTENANCE } from '../facts/maintenance.ts';
+import { maintenanceMuteOf } from '../maintenance/coverage.ts';
 import { absorbSymptoms, type CheckWithFinding } from './absorb.ts';
 import { blockedAsOne } from './blocked-gaps.ts';
 import { type HealthCheck, isFiring, type RuleResult } from './checks.ts';
@@ -32,6 +34,7 @@ export interface ViewInputs {
   readonly results: readonly RuleResult[];
   readonly muteOf: MuteOf;
   readonly isMuted?: IsMuted;
+  readonly maintenance?: MaintenanceState;
   /** Whether all members have been polled, and none answers. */
   readonly isUnreachable: boolean;
   /** Names of the members that have just returned from an outage. */
@@ -45,6 +48,7 @@ export function healthOf({
   results,
   muteOf,
   isMuted = () => false,
+  maintenance = NO_MAINTENANCE,
   isUnreachable,
   returned,
 }: ViewInputs): HealthSummary {
@@ -57,7 +61,7 @@ export function healthOf({
   let isOpen = false;
   for (const result of results) {
     const { rule, checks, gaps, isUnused, isSettled, hasRun } = result;
-    const own = checks.map((each) => withFinding(rule, each, muteOf));
+    const own = checks.map((each) => withFinding(rule, each, muteOf, maintenance));
     const all = own.filter(isFiring);
     // A summary goes first, so that the limit does not separate it from its parts.
     const open = worstFirst(all.filter(({ finding }) => finding.mute === null)).toSorted(
@@ -105,6 +109,7 @@ export function healthOf({
     limits: Object.fromEntries(
       results.flatMap(({ rule, limit }) => (limit === null ? [] : [[rule.id, limit]])),
     ),
+    ...(maintenance.active.length > 0 && { maintenance: [...maintenance.active] }),
     passed,
     partlyPassed,
     unchecked,
@@ -156,10 +161,12 @@ function withFinding(
   rule: Rule,
   check: HealthCheck,
   muteOf: MuteOf,
+  maintenance: MaintenanceState,
 ): CheckWithFinding & Pick<Finding, 'level'> {
   const finding = findingOf(rule, check);
   // Looking a mute up can end it, which a mere suspicion must not do.
-  const mute = isFiring(check) ? muteOf(check.id, finding.level, check.units) : null;
+  const own = isFiring(check) ? muteOf(check.id, finding.level, check.units) : null;
+  const mute = own ?? maintenanceMuteOf(maintenance, rule.id, check);
   return { ...check, finding: { ...finding, mute }, level: finding.level };
 }
 

@@ -1,4 +1,4 @@
-import type { GuardView } from '@vivarium/contract';
+import type { GuardView, MaintenanceWindow } from '@vivarium/contract';
 import type { RouteDocs } from './route-doc.ts';
 import { NOW_MS, PATH, STAT, UNDO } from './samples.ts';
 
@@ -7,6 +7,14 @@ const LOCKED: GuardView = {
   mode: 'locked',
   unlockedUntilMs: null,
   prefixes: ['/zookeeper'],
+};
+const WINDOW: MaintenanceWindow = {
+  id: '5f3a9c1e',
+  member: 'zk2:2181',
+  reason: 'Kernel upgrade',
+  who: 'token:ci',
+  atMs: NOW_MS,
+  untilMs: NOW_MS + 1_800_000,
 };
 const STANDALONE = { kind: 'standalone', id: 1, name: 'zk1:2181' } as const;
 
@@ -87,6 +95,21 @@ export const SERVER_DOCS = {
       unchecked: [],
       coverage: [],
     },
+  },
+  'GET /api/maintenance': {
+    description: 'Lists the active and the ended maintenance windows, newest first.',
+    response: { active: [WINDOW], ended: [] },
+  },
+  'POST /api/maintenance/start': {
+    description:
+      'Starts a maintenance window for a member, or for the whole ensemble if `member` is absent. It replaces an active window of the same member.',
+    body: { member: 'zk2:2181', reason: 'Kernel upgrade', forMs: 1_800_000 },
+    response: WINDOW,
+  },
+  'POST /api/maintenance/end': {
+    description: 'Ends an active maintenance window. A problem that remains then sends its alert.',
+    body: { id: WINDOW.id },
+    response: { ...WINDOW, untilMs: NOW_MS + 600_000, endedBy: 'token:ci' },
   },
   'GET /api/guard': {
     description:

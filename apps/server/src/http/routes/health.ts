@@ -1,5 +1,6 @@
 import type { HealthEngine } from '../../health/engine/engine.ts';
 import { explainLines } from '../../health/explain-lines.ts';
+import type { MaintenanceStore } from '../../health/maintenance/maintenance-store.ts';
 import { membershipContextOf } from '../../health/membership/membership-context.ts';
 import { planMembership } from '../../health/membership/plan.ts';
 import { reportOf } from '../../health/report/report.ts';
@@ -9,10 +10,11 @@ import { sendReport } from './send-report.ts';
 
 interface HealthRouteDeps {
   readonly health: HealthEngine;
+  readonly maintenance: MaintenanceStore;
   readonly connection: () => string;
 }
 
-export const healthRoutes = ({ health, connection }: HealthRouteDeps): Routes =>
+export const healthRoutes = ({ health, maintenance, connection }: HealthRouteDeps): Routes =>
   implementRoutes('health', {
     'GET /api/health': () => health.watch(),
     'GET /api/health/report': async ({ query: { format, language = 'en' } }, reply) =>
@@ -26,4 +28,9 @@ export const healthRoutes = ({ health, connection }: HealthRouteDeps): Routes =>
     'POST /api/health/explain': ({ body }) => explainLines(body.text),
     'POST /api/health/mute': (request) => health.mute(request.body, authorOf(request)),
     'POST /api/health/unmute': (request) => health.unmute(request.body, authorOf(request)),
+    'GET /api/maintenance': () => maintenance.list(),
+    'POST /api/maintenance/start': (request) =>
+      maintenance.start(request.body, authorOf(request)).finally(() => health.refresh()),
+    'POST /api/maintenance/end': (request) =>
+      maintenance.end(request.body.id, authorOf(request)).finally(() => health.refresh()),
   });

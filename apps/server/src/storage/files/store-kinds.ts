@@ -9,7 +9,7 @@ const KINDS: readonly (readonly [RegExp, StoreKind])[] = [
   [/\.key$/, 'key'],
   [/\/guard\.json$/, 'guard'],
   [/\/ensemble\.json$/, 'ensemble'],
-  [/\/mutes\.json$/, 'mutes'],
+  [/\/(?:mutes|maintenance)\.json$/, 'mutes'],
   [/\/backup-schedule\.json$/, 'backupSchedule'],
   [/\/alerts\.json$/, 'alerts'],
   [/\/(?:events\.jsonl?|elections\.jsonl)$/, 'events'],

@@ -17,6 +17,8 @@ export interface ApprovalsOptions {
   /** Throws if the job could not run now. */
   readonly permit: (job: Job) => void;
   readonly wallMs: () => number;
+  /** Tells subscribers that a job has begun to wait. */
+  readonly onWaiting: (job: Job, plan: JobPlan) => void;
   /** Sends an alert when an admin skips the approval by a second person. */
   readonly onAlone: (job: Job, author: Author, reason: string) => void;
 }
@@ -49,6 +51,7 @@ export class Approvals {
       late = setTimeout(() => reject(apiError('APPROVAL_LATE')), APPROVAL_MS);
     });
     try {
+      this.#options.onWaiting(job, plan);
       await job.waitFor(faultOf('APPROVAL_NEEDED'), plan, decision);
     } finally {
       clearTimeout(late);

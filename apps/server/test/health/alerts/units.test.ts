@@ -37,8 +37,16 @@ it('gives Alertmanager a new label for each spread of an outage, and keeps the f
 const depsFor = (receiver: Receiver): AlertsDeps => ({
   health: { onStep: () => () => undefined },
   settings: [],
+  failovers: () => [],
+  windows: () => [],
   declared: { to: [{ kind: 'webhook', url: { text: receiver.url }, place: 'alerts.to[0]' }], rules: null },
-  suppressionSources: () => ({ mutes: [], forgotten: [], readsInBackground: true, hasMasks: false }),
+  suppressionSources: () => ({
+    windows: [],
+    mutes: [],
+    forgotten: [],
+    readsInBackground: true,
+    hasMasks: false,
+  }),
   names: ['prod'],
   connection: () => 'prod',
   wallMs: () => 0,

@@ -21,6 +21,7 @@ it('lets a job write only after a second person with the right to edit has appro
       if (isLocked) throw apiError('LOCKED');
     },
     wallMs: Date.now,
+    onWaiting: () => undefined,
     onAlone: () => undefined,
   });
   const author = person('ada', 'edit');

@@ -41,7 +41,7 @@ export const zh: Record<keyof typeof en, Message> = {
     ensemble: { lost: 'Vivarium 无法识别此集群，其目录中的记录可能不会显示。', fix: RESTORE },
     alerts: { lost: '此前的告警消息已丢失，尚未解决的问题会再次告警。', fix: RESTORE },
     backupSchedule: { lost: '定时备份已停止。', fix: '请在“备份”页重新设置定时备份。' },
-    mutes: { lost: '已静默的问题会重新显示并告警。', fix: RESTORE },
+    mutes: { lost: '其中的静默或维护窗口不再生效，相应的告警会照常发送。', fix: RESTORE },
     events: { lost: '此前的事件已部分或全部丢失。', fix: RESTORE },
     metrics: { lost: '其中的历史指标已丢失。', fix: RESTORE },
     job: {

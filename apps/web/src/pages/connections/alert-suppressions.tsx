@@ -4,6 +4,7 @@ import { useAlertTexts } from '../../shared/alerts/en.ts';
 import { unforgetMutation } from '../../shared/api/application-page.ts';
 import { unmuteMutation } from '../../shared/api/health.ts';
 import { useSubmit } from '../../shared/api/use-submit.ts';
+import { useEndMaintenance, useWindowText } from '../../shared/health/maintenance.tsx';
 import { useMuteTexts } from '../../shared/health/mute-en.ts';
 import { formatShortStamp } from '../../shared/i18n/format.ts';
 import { escapeInvisible } from '../../shared/path.ts';
@@ -23,12 +24,15 @@ export function Suppressions({ suppressions }: { readonly suppressions: readonly
   const disabledReason = useRightDisabledReason('operate');
   const unmute = useSubmit(unmuteMutation, { isConcurrent: true });
   const unforget = useSubmit(unforgetMutation, { isConcurrent: true });
+  const maintenance = useEndMaintenance();
   const button = (text: string, run: () => Promise<boolean>) => (
     <Button disabledReason={disabledReason} onClick={() => void run()}>
       {text}
     </Button>
   );
   const action = (row: AlertSuppression) => {
+    if (row.kind === 'maintenance')
+      return button(tMute('maintenance.end'), () => maintenance.end(row.window.id));
     if (row.kind === 'mute')
       return button(tMute('unmute'), () =>
         unmute.submit(
@@ -41,7 +45,7 @@ export function Suppressions({ suppressions }: { readonly suppressions: readonly
       unforget.submit(row.id, { onSuccess: () => showDoneToast(t('unforget.done')) }),
     );
   };
-  const fault = unmute.fault ?? unforget.fault;
+  const fault = unmute.fault ?? unforget.fault ?? maintenance.fault;
   return (
     <Pane title={t('suppressions')}>
       {fault === null ? null : <FaultNote fault={fault} />}
@@ -55,7 +59,7 @@ export function Suppressions({ suppressions }: { readonly suppressions: readonly
         columns={[
           { head: t('column.alert'), cell: (row) => <Subject row={row} />, fit: 'wrap' },
           { head: t('column.reason'), cell: (row) => <Reason row={row} />, fit: 'wrap' },
-          suppressions.some((row) => 'id' in row) && {
+          suppressions.some((row) => 'id' in row || 'window' in row) && {
             head: t('column.action'),
             isHeadUnseen: true,
             cell: action,
@@ -69,13 +73,22 @@ export function Suppressions({ suppressions }: { readonly suppressions: readonly
 
 function keyOf(row: AlertSuppression): string {
   if (row.kind === 'mute') return `mute ${row.id} ${row.mute.atMs}`;
+  if (row.kind === 'maintenance') return `maintenance ${row.window.id}`;
   if (row.kind === 'forgotten') return `forgotten ${row.id}`;
   return row.kind === 'backgroundOff' ? row.kind : `${row.kind} ${row.rule}`;
 }
 
 function Subject({ row }: { readonly row: AlertSuppression }) {
   const t = useAlertTexts();
+  const tMute = useMuteTexts();
   if (row.kind === 'backgroundOff') return t('suppressed.tree');
+  if (row.kind === 'maintenance')
+    return (
+      <div>
+        <p>{row.window.member ?? tMute('maintenance.ensemble')}</p>
+        <p className="soft">{tMute('maintenance.rules')}</p>
+      </div>
+    );
   const name = row.kind === 'forgotten' ? row.id : row.rule;
   const about = row.kind === 'mute' && row.about !== null ? ` · ${row.about}` : '';
   return (
@@ -89,6 +102,8 @@ function Subject({ row }: { readonly row: AlertSuppression }) {
 function Reason({ row }: { readonly row: AlertSuppression }) {
   const t = useAlertTexts();
   const tMute = useMuteTexts();
+  const windowText = useWindowText();
+  if (row.kind === 'maintenance') return windowText(row.window);
   if (row.kind === 'delay')
     return t('suppressed.delay', { time: delayText(row.forMs, t), usual: delayText(row.defaultMs, t) });
   if (row.kind === 'limit') return t('suppressed.limit', { limit: row.limit, usual: row.defaultLimit });

@@ -37,17 +37,16 @@ function Members({ ensemble }: { readonly ensemble: EnsembleView }) {
   const details = useRef<HTMLDivElement>(null);
   const { members, standing } = ensemble;
   const { defaultId, pin } = useDefaultMember(standing.leader, search.word !== undefined);
+  const chosen = members.find(({ id }) => id === Number(search.member));
   const member =
-    members.find(({ id }) => id === Number(search.member)) ??
-    members.find(({ id }) => id === defaultId) ??
-    members.find((each) => !isUnobserved(each));
+    chosen ?? members.find(({ id }) => id === defaultId) ?? members.find((each) => !isUnobserved(each));
   const select = (id: number): void => {
     go({ member: String(id) });
     details.current?.querySelector('h2')?.scrollIntoView({ block: 'nearest' });
   };
   return (
     <>
-      <EnsembleHeading ensemble={ensemble} onGo={go} />
+      <EnsembleHeading ensemble={ensemble} selected={chosen} onGo={go} />
       <div className={`page ${css.page}`}>
         <MembersPane ensemble={ensemble} lastHour={lastHour} selected={member?.id} onSelect={select} />
         {search.change === undefined || standing.verdict.kind === 'standalone' ? null : (

@@ -1,4 +1,4 @@
-import type { EnsembleView } from '@vivarium/contract';
+import type { EnsembleView, MemberView } from '@vivarium/contract';
 import { marginOf } from '@vivarium/timeline';
 import { ChevronDown, Copy } from 'lucide-react';
 import { KillLeader } from '../../shared/control/kill-leader.tsx';
@@ -22,6 +22,7 @@ import { type EnsembleSearch, MEMBER_CHANGES } from '../../shared/url/page-searc
 import { EMPTY_FORM } from './change/change-panes.tsx';
 import { useMembersTexts } from './change/en.ts';
 import { useEnsembleTexts } from './en.ts';
+import { MaintenanceButton } from './maintenance-button.tsx';
 import { isAboutServerLists, quorumSentence } from './reason-sentences.ts';
 
 interface EnsembleProps {
@@ -31,8 +32,12 @@ interface EnsembleProps {
 /** Says which members are not serving and how many voters can still fail, next to the page's actions. */
 export function EnsembleHeading({
   ensemble,
+  selected,
   onGo,
-}: EnsembleProps & { readonly onGo: (next: EnsembleSearch) => void }) {
+}: EnsembleProps & {
+  readonly selected: MemberView | undefined;
+  readonly onGo: (next: EnsembleSearch) => void;
+}) {
   const t = useTranslate();
   const tMembers = useMembersTexts();
   const outage = useOutageSentence();
@@ -50,6 +55,7 @@ export function EnsembleHeading({
         <Copy size={14} />
         {t('members.copy')}
       </Button>
+      <MaintenanceButton members={ensemble.members} selected={selected} />
       {canChange ? (
         <Menu
           label={tMembers('plan')}

@@ -8,6 +8,7 @@ import {
   stateName,
 } from '@vivarium/timeline';
 import { isVivariums } from '../../shared/control/member-controls.ts';
+import { ActiveWindows, MaintenanceMark } from '../../shared/health/maintenance.tsx';
 import { useExplainReason, useTranslate } from '../../shared/i18n/language.ts';
 import {
   glyphOf,
@@ -64,10 +65,13 @@ export function MembersPane({ ensemble, lastHour, selected, onSelect }: MembersP
   const isReplaced = (member: MemberView): boolean =>
     member.mode === 'leader' && isAnswering(member) && glyphOf(member, standing) === 'unknown';
   const mode = (member: MemberView) => (
-    <span className={css.marked} data-testid="mode">
-      <Glyph kind={glyphOf(member, standing)} size={16} />
-      {isReplaced(member) ? t('glyph.unknown') : modeWord(member, t)}
-    </span>
+    <>
+      <span className={css.marked} data-testid="mode">
+        <Glyph kind={glyphOf(member, standing)} size={16} />
+        {isReplaced(member) ? t('glyph.unknown') : modeWord(member, t)}
+      </span>
+      <MaintenanceMark member={member} />
+    </>
   );
   const advice = (member: MemberView) => (
     <>
@@ -127,6 +131,7 @@ export function MembersPane({ ensemble, lastHour, selected, onSelect }: MembersP
         onOpen={(row) => isMember(row) && onSelect(row.id)}
         columns={columns.map(serverColumn)}
       />
+      <ActiveWindows />
       <Reasons ensemble={ensemble} />
       {standing.portsUnknownAt === undefined ? (
         <UnobservedNote />

@@ -1,6 +1,7 @@
 import { Link } from '@tanstack/react-router';
 import type { EnsembleView, MemberView } from '@vivarium/contract';
 import { isAnswering } from '@vivarium/timeline';
+import { MaintenanceMark } from '../../shared/health/maintenance.tsx';
 import { currentEnsemble } from '../../shared/http/address.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { glyphOf, isLeadingMember, roleWord } from '../../shared/member/appearance.ts';
@@ -53,6 +54,7 @@ function Members({ ensemble: { members, standing } }: { readonly ensemble: Ensem
       {isLeadingMember(member, standing) || !isAnswering(member) || lagText(member) === null ? null : (
         <span className="label">{lagText(member)}</span>
       )}
+      <MaintenanceMark member={member} />
     </span>
   );
   const link = (member: MemberView) => (

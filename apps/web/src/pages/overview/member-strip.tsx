@@ -1,5 +1,6 @@
 import { Link } from '@tanstack/react-router';
 import type { EnsembleView, MemberView } from '@vivarium/contract';
+import { MaintenanceMark } from '../../shared/health/maintenance.tsx';
 import { currentEnsemble } from '../../shared/http/address.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { glyphOf, roleOf, roleWord } from '../../shared/member/appearance.ts';
@@ -39,6 +40,7 @@ export function MemberStrip({ ensemble }: { readonly ensemble: EnsembleView }) {
               <Glyph kind={kind} size={14} />
               <span>{names[index]}</span>
               <span className="label">{wordOf(member)}</span>
+              <MaintenanceMark member={member} />
             </Link>
           </li>
         );

@@ -39,6 +39,8 @@ export const en = {
   forget: 'Application or process \0 forgotten',
   unforget: 'Alerts resumed for application \0',
   unmute: 'Finding \0 unmuted',
+  'maintenance start': 'Maintenance started for \0',
+  'maintenance end': 'Maintenance ended for \0',
   'backup start': 'Backup started',
   'backup pin': 'Backup \0 pinned',
   'backup unpin': 'Backup \0 unpinned',

@@ -33,6 +33,8 @@ export const zh: Record<keyof typeof en, Message> = {
   forget: '忽略了应用或进程 \0',
   unforget: '恢复了应用 \0 的告警',
   unmute: '取消了问题 \0 的静默',
+  'maintenance start': '开始维护 \0',
+  'maintenance end': '结束维护 \0',
   'backup start': '已开始备份',
   'backup pin': '已固定备份 \0',
   'backup unpin': '已取消固定备份 \0',

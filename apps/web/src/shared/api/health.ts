@@ -1,5 +1,5 @@
 import { mutationOptions, queryOptions } from '@tanstack/react-query';
-import type { MuteBody, UnmuteBody } from '@vivarium/contract';
+import type { MuteBody, StartMaintenanceBody, UnmuteBody } from '@vivarium/contract';
 import { get, getText, post } from '../http/call.ts';
 import type { UiLanguage } from '../i18n/language.ts';
 import { alertsQuery } from './alerts.ts';
@@ -32,6 +32,16 @@ export const muteMutation = mutationOptions({
 export const unmuteMutation = mutationOptions({
   mutationFn: (body: UnmuteBody) => post('/api/health/unmute', body),
   onSettled: (_result, _error, _body, _, { client }) =>
+    void client.invalidateQueries({ queryKey: alertsQuery.queryKey }),
+});
+
+export const startMaintenanceMutation = mutationOptions({
+  mutationFn: (body: StartMaintenanceBody) => post('/api/maintenance/start', body),
+});
+
+export const endMaintenanceMutation = mutationOptions({
+  mutationFn: (id: string) => post('/api/maintenance/end', { id }),
+  onSettled: (_result, _error, _id, _, { client }) =>
     void client.invalidateQueries({ queryKey: alertsQuery.queryKey }),
 });
 

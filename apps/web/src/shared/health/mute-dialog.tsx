@@ -15,7 +15,7 @@ import { useMuteTexts } from './mute-en.ts';
 
 const PERIODS_H = [1, 8, 24, 7 * 24, 30 * 24, 365 * 24];
 /** The server's limit. */
-const REASON_CHARS_MAX = 500;
+export const REASON_CHARS_MAX = 500;
 
 interface MuteDialogProps {
   readonly finding: Finding;

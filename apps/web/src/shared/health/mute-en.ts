@@ -21,6 +21,20 @@ export const en = {
   'mute.many': ({ names, n, by }) => `Also affected: ${names} and ${formatInteger(n)} more. ${by}`,
   unmute: 'Unmute',
   'unmute.done': 'Finding unmuted',
+  maintenance: 'Maintenance',
+  'maintenance.open': 'Maintenance…',
+  'maintenance.title': 'Start a maintenance window',
+  'maintenance.effect':
+    'No alert will be sent while a member in the window is stopped, restarting or catching up. Loss of quorum, other problems and alerts that are already firing will still be sent.',
+  'maintenance.ensemble': 'All members',
+  'maintenance.replaces': ({ time }) => `This will replace the window that ends at ${time}.`,
+  'maintenance.minutes': ({ n }) => plural(n, 'minute', 'minutes'),
+  'maintenance.start': 'Start maintenance',
+  'maintenance.started': 'Maintenance started',
+  'maintenance.by': ({ who, time, reason }) => `In maintenance until ${time}, started by ${who}: ${reason}`,
+  'maintenance.rules': 'Stops, restarts, lag and the resulting elections',
+  'maintenance.end': 'End maintenance',
+  'maintenance.ended': 'Maintenance ended',
 } satisfies Catalogue;
 
 export const useMuteTexts = createTexts(en, async () => (await import('./mute-zh.ts')).zh);

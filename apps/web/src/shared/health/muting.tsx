@@ -7,6 +7,7 @@ import { useRightDisabledReason } from '../stores/disabled-reason.ts';
 import { Button } from '../ui/controls/button.tsx';
 import type { MenuItem } from '../ui/overlays/menu.tsx';
 import { showDoneToast } from '../ui/overlays/toast.ts';
+import { useEndMaintenance, useWindowText } from './maintenance.tsx';
 import { useMuteTexts } from './mute-en.ts';
 
 const UNITS_SHOWN = 3;
@@ -16,7 +17,13 @@ export function useMuting(onMute: (finding: Finding) => void) {
   const t = useMuteTexts();
   const disabledReason = useRightDisabledReason('operate');
   const unmute = useSubmit(unmuteMutation);
+  const maintenance = useEndMaintenance();
   const muting = (finding: Finding): MenuItem[] => {
+    const window = finding.mute?.window;
+    if (window !== undefined)
+      return [
+        { id: 'end', text: t('maintenance.end'), disabledReason, run: () => void maintenance.end(window) },
+      ];
     const end = (): void =>
       void unmute.submit({ id: finding.id }, { onSuccess: () => showDoneToast(t('unmute.done')) });
     const muteItem = { id: 'mute', text: t('mute'), disabledReason, run: () => onMute(finding) };
@@ -24,7 +31,7 @@ export function useMuting(onMute: (finding: Finding) => void) {
     if (finding.mute !== null) return [unmuteItem];
     return finding.partialMutes === undefined ? [muteItem] : [muteItem, unmuteItem];
   };
-  return { muting, fault: unmute.fault };
+  return { muting, fault: unmute.fault ?? maintenance.fault };
 }
 
 export function MuteButtons({ items }: { readonly items: readonly MenuItem[] }) {
@@ -39,9 +46,11 @@ export function MuteButtons({ items }: { readonly items: readonly MenuItem[] }) 
 /** Says who muted a finding or some of its units, until when and why. */
 export function MutedBy({ finding }: { readonly finding: Finding }) {
   const t = useMuteTexts();
+  const windowText = useWindowText();
   const by = ({ who, untilMs, reason }: MuteView): string =>
     t('mute.by', { who, time: formatShortStamp(untilMs), reason: escapeInvisible(reason) });
-  if (finding.mute !== null) return by(finding.mute);
+  if (finding.mute !== null)
+    return finding.mute.window === undefined ? by(finding.mute) : windowText(finding.mute);
   return finding.partialMutes?.map(({ mute, units, count }) => {
     const names = escapeInvisible(units.slice(0, UNITS_SHOWN).join(', '));
     return (

@@ -20,6 +20,13 @@ const WAYS: { [Kind in AlertSuppression['kind']]: [Extract<AlertSuppression, { k
     },
     /member-silent · zk-2.*Muted by ada until .*: new disk.*a, b, c and 2 more/,
   ],
+  maintenance: [
+    {
+      kind: 'maintenance',
+      window: { id: 'w1', member: null, who: 'ada', reason: 'upgrade', atMs: 7, untilMs: 9 },
+    },
+    /All members.*In maintenance until .*, started by ada: upgrade/,
+  ],
   forgotten: [{ kind: 'forgotten', id: 'solr:/solr' }, /solr:\/solr.*Forgotten/],
   disabled: [{ kind: 'disabled', rule: 'overloaded' }, /Vivarium itself is overloaded.*Turned off/],
   delay: [
@@ -42,13 +49,16 @@ it('lists each way to suppress an alert in Settings, and ends those that users h
   bench.answers['/alerts'] = () => ({ ...NONE, suppressions });
   bench.answers['/health/unmute'] = end('mute');
   bench.answers['/applications/unforget'] = end('forgotten');
+  bench.answers['/maintenance/end'] = end('maintenance');
   await bench.show(<AlertsPane />);
   expect(rows()).toEqual(Object.values(WAYS).map(([, text]) => expect.stringMatching(text)));
   await press('Unmute');
   await press('Resume alerts');
+  await press('End maintenance');
   expect(bench.posts).toEqual([
     ['/health/unmute', { id: 'member-silent zk-2', atMs: 7 }],
     ['/applications/unforget', { id: 'solr:/solr' }],
+    ['/maintenance/end', { id: 'w1' }],
   ]);
   expect(rows()).toHaveLength(suppressions.length);
 });

@@ -1,8 +1,9 @@
-import type { FailoverCause } from '@vivarium/contract';
+import { type FailoverCause, windowOfElection } from '@vivarium/contract';
 import { isAnswering, isElection, seenCause, stateName } from '@vivarium/timeline';
 import { LAST_ERRORS } from '../../engine/diagnostic-command.ts';
 import { defineRule } from '../../engine/rule.ts';
 import { aboutEnsemble } from '../../engine/subjects.ts';
+import { maintenance, windowsFor } from '../../facts/maintenance.ts';
 import { missedElections, outages } from '../../facts/outages.ts';
 import { status, unansweredGaps } from '../../facts/status.ts';
 import type { CauseCount } from './en.ts';
@@ -17,13 +18,15 @@ export const leaderChanges = defineRule({
   area: 'quorum',
   level: 'now',
   title: localize((t) => t.leaderChanges.title),
-  when: 'leader changes in 10 min exceed the limit, excluding those triggered through Vivarium; Warning if stopped members explain them',
+  when: 'leader changes in 10 min exceed the limit, excluding those triggered through Vivarium or inside a maintenance window; Warning if stopped members explain them',
   limit: 2,
   alert: { forMs: 0, resolveAfterMs: 60_000 },
   command: LAST_ERRORS,
   needs: { status },
-  uses: { outages, missedElections },
-  check({ status: { members, failovers }, outages: recorded = [], missedElections: missed = [] }, context) {
+  uses: { outages, missedElections, maintenance },
+  check(facts, context) {
+    const { outages: recorded = [], missedElections: missed = [] } = facts;
+    const { members, failovers } = facts.status;
     const { limit, startedMs } = context;
     const listed = failovers.filter(
       (each) =>
@@ -32,22 +35,31 @@ export const leaderChanges = defineRule({
         isElection(each),
     );
     // Only the latest elections keep their full record.
-    const older = recorded.flatMap(({ electionId, electionCause: cause, start }) =>
+    const older = recorded.flatMap(({ electionId, electionCause: cause, start, end }) =>
       cause === undefined || failovers.some(({ id }) => id === electionId)
         ? []
-        : { cause, startedAtMs: start.atMs },
+        : { cause, startedAtMs: start.atMs, endedAtMs: end?.atMs ?? null, fromLeader: null },
     );
-    const unseen = missed.map(({ sinceMs }) => ({ cause: UNOBSERVED, startedAtMs: sinceMs }));
+    const unseen = missed.map(({ sinceMs, untilMs }) => ({
+      cause: UNOBSERVED,
+      startedAtMs: sinceMs,
+      endedAtMs: untilMs,
+      fromLeader: null,
+    }));
     const changes = [...older, ...listed, ...unseen].filter(({ startedAtMs }) =>
       context.isBefore(startedAtMs + WINDOW_MS),
     );
-    // Ignore actions taken through Vivarium, because they do not show that the ensemble is unstable.
-    const causes = changes.map(({ cause }) => seenCause(cause)).filter((cause) => cause !== 'deliberate');
+    // Ignore maintenance and actions taken through Vivarium, because they do not show that the ensemble is unstable.
+    const windows = windowsFor('leader-changes', facts.maintenance);
+    const counted = changes.filter(
+      (each) => windows.length === 0 || !windowOfElection(windows, each, each.endedAtMs ?? context.nowMs),
+    );
+    const causes = counted.map(({ cause }) => seenCause(cause)).filter((cause) => cause !== 'deliberate');
     const counts = [...new Set(causes)].map(
       (cause): CauseCount => [cause, causes.filter((each) => each === cause).length],
     );
     const value = causes.length;
-    const unplanned = changes.filter(({ cause }) => !mayBePlanned(cause));
+    const unplanned = counted.filter(({ cause }) => !mayBePlanned(cause));
     if (value > limit)
       return {
         findings: [
@@ -65,7 +77,7 @@ export const leaderChanges = defineRule({
     const fromMs = Math.min(startedMs, ...changes.map(({ startedAtMs }) => startedAtMs));
     const countedMs = context.isBefore(fromMs + WINDOW_MS) ? context.roughNowMs - fromMs : WINDOW_MS;
     const summary = localize((t) => t.leaderChanges.summary(changes.length, countedMs));
-    // The summary includes deliberate changes, to which the limit does not apply.
+    // The summary includes planned changes, to which the limit does not apply.
     if (changes.length > value) return { summary };
     return { summary, summaryLimit: localize((t) => t.leaderChanges.summary(limit, WINDOW_MS)) };
   },

@@ -33,7 +33,7 @@ export function useRecordSentence(): (record: AuditRecord) => { text: string; ab
 export function Sentence({ record }: { readonly record: AuditRecord }) {
   const { text, about } = useRecordSentence()(record);
   const { op } = record;
-  const isText = op === 'mute' || op === 'unmute' || op.startsWith('role ');
+  const isText = op === 'mute' || op === 'unmute' || /^(role|maintenance) /.test(op);
   const [before, after] = text.split('\0');
   return (
     <>

@@ -1,0 +1,133 @@
+import { windowAround } from '@vivarium/contract';
+import { describe, expect, it } from 'vitest';
+import { outageOf } from '../../../../../packages/timeline/test/outage-records.ts';
+import { healthFamilies } from '../../../src/http/metrics/health-families.ts';
+import { electionOf, type Moment, WindowBench, windowOf } from './window-bench.ts';
+
+const PROBLEMS: [string, Moment][] = [
+  ['member-silent', { down: [2] }],
+  ['not-serving', { second: { mode: 'looking' } }],
+  ['lag', { second: { lagTxns: 9_000 } }],
+];
+
+describe.each(PROBLEMS)('%s in a maintenance window', (rule, problem) => {
+  it.each(['zk-2', '10.0.0.2:2181', null])('sends nothing if it ends inside the window of %s', (name) => {
+    const bench = new WindowBench(windowOf(name, 0, 600)).until(590, problem);
+    expect(bench.view).toMatchObject({
+      verdict: { now: 0, muted: 1 },
+      findings: [{ rule, mute: { who: 'ann' } }],
+    });
+    expect(bench.until(900).messages).toEqual([]);
+  });
+
+  it('alerts at the end of the window if it remains', () => {
+    expect(new WindowBench(windowOf('zk-2', 0, 600)).until(900, problem).messages).toEqual([
+      `600 ${rule} zk-2 fires`,
+    ]);
+  });
+
+  it.each(['zk-1', 'zk-9'])('alerts as usual if the window is that of %s', (name) => {
+    expect(new WindowBench(windowOf(name, 0, 600)).until(300, problem).messages).toEqual([
+      `60 ${rule} zk-2 fires`,
+    ]);
+  });
+
+  it('keeps an alert that was already firing unmuted, also after a restart of Vivarium', () => {
+    const bench = new WindowBench(windowOf(null, 100, 900)).until(200, problem).restart().until(400, problem);
+    expect(bench.view?.findings).toMatchObject([{ rule, mute: null }]);
+    expect(bench.until(500).messages).toEqual([`60 ${rule} zk-2 fires`, expect.stringMatching(/ends$/)]);
+    // The next outage of the same member is planned.
+    expect(bench.until(800, problem).messages).toHaveLength(2);
+  });
+
+  it('stays muted over a restart of Vivarium, and still alerts at the end', () => {
+    const bench = new WindowBench(windowOf('zk-2', 0, 600)).until(300, problem).restart();
+    expect(bench.until(900, problem).messages).toEqual([`600 ${rule} zk-2 fires`]);
+  });
+
+  it('stays muted in a window that extends the first', () => {
+    const bench = new WindowBench(windowOf('zk-2', 300, 800), windowOf(null, 0, 300));
+    expect(bench.until(900, problem).messages).toEqual([`800 ${rule} zk-2 fires`]);
+  });
+
+  it('is muted by a window that starts before its alert is due', () => {
+    expect(new WindowBench(windowOf('zk-2', 40, 600)).until(500, problem).messages).toEqual([]);
+  });
+});
+
+it('alerts once when two members are down inside a window', () => {
+  const bench = new WindowBench(windowOf(null, 0, 900))
+    .until(100, { down: [2] })
+    .until(400, { down: [2, 3] });
+  expect(bench.messages).toEqual(['110 no-leader fires']);
+});
+
+it('alerts about any other rule of a member in a window', () => {
+  const bench = new WindowBench(windowOf(null, 0, 900)).until(200, { second: { outstanding: 500 } });
+  expect(bench.messages).toEqual(['60 outstanding zk-2 fires']);
+});
+
+it('shows no pending problem for a planned stop, and gives Prometheus a muted finding', () => {
+  const bench = new WindowBench(windowOf('zk-2', 0, 600)).until(5, { down: [2] });
+  expect(bench.view?.pendingProblems).toEqual([]);
+  const families = healthFamilies(bench.until(100, { down: [2] }).view as never);
+  expect(families.find(({ name }) => name === 'vivarium_finding')?.samples).toMatchObject([
+    { labels: { rule: 'member-silent', muted: 'true' } },
+  ]);
+});
+
+describe('leader-changes', () => {
+  const failovers = [electionOf(10, 1), electionOf(30, 2), electionOf(50, 3)];
+  const messagesOf = (bench: WindowBench, all = failovers) => bench.until(500, { failovers: all }).messages;
+
+  it('leaves out the elections of a window, also after it has ended', () => {
+    expect(messagesOf(new WindowBench())).toEqual(['55 leader-changes fires']);
+    expect(messagesOf(new WindowBench(windowOf(null, 0, 60)))).toEqual([]);
+  });
+
+  it('leaves out only the elections that replaced the member of the window', () => {
+    const more = [...failovers, electionOf(70, 3)];
+    expect(messagesOf(new WindowBench(windowOf('zk-1', 0, 600)), more)).toEqual(['75 leader-changes fires']);
+  });
+
+  it('counts losses of the quorum inside a window', () => {
+    const lost = failovers.map((each) => ({
+      ...each,
+      cause: { ...each.cause, kind: 'quorumLost' as const },
+    }));
+    expect(messagesOf(new WindowBench(windowOf(null, 0, 600)), lost)).toEqual(['55 leader-changes fires']);
+  });
+
+  it('does not resolve a firing alert while the elections continue inside a window', () => {
+    const endless = Array.from({ length: 12 }, (_, index) => electionOf(10 + 100 * index, 1));
+    const bench = new WindowBench(windowOf(null, 250, 2_000)).until(1_200, { failovers: endless });
+    expect(bench.messages).toEqual(['215 leader-changes fires']);
+  });
+});
+
+describe('restarts', () => {
+  const outages = [10, 20, 30, 40].map((atS) => outageOf('zk-2', atS * 1_000, atS * 1_000 + 5_000));
+
+  it('sends nothing about planned restarts after their window has ended', () => {
+    expect(new WindowBench().until(200, { outages }).messages).toEqual(['100 restarts zk-2 fires']);
+    expect(new WindowBench(windowOf('zk-2', 0, 60)).until(600, { outages }).messages).toEqual([]);
+  });
+
+  it('alerts after the first restart that follows the window', () => {
+    const looping = [...outages, outageOf('zk-2', 70_000, 75_000)];
+    const bench = new WindowBench(windowOf('zk-2', 0, 60)).until(200, { outages: looping });
+    expect(bench.messages).toEqual(['130 restarts zk-2 fires']);
+  });
+});
+
+it.each([
+  ['inside a window', 110, 150, true],
+  ['across two windows without a gap', 150, 290, true],
+  ['that began before the window', 50, 150, false],
+  ['that outlasted the window', 250, 310, false],
+  ['across a gap between windows', 250, 450, false],
+])('decides whether an outage %s is planned', (_, fromS, toS, isPlanned) => {
+  const windows = [windowOf('zk-2', 400, 500), windowOf('zk-2', 200, 300), windowOf('zk-2', 100, 200)];
+  const found = windowAround(windows, { name: 'zk-2', address: '' }, fromS * 1_000, toS * 1_000);
+  expect(found !== undefined).toBe(isPlanned);
+});
