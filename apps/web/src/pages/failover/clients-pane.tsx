@@ -1,5 +1,4 @@
 import { useNavigate } from '@tanstack/react-router';
-import type { FailoverSummary } from '@vivarium/contract';
 import { keyOfEntry, timeOf } from '../../shared/activity/entry-key.ts';
 import type { ChangeRow } from '../../shared/activity/feed/audit/change-rows.ts';
 import { FeedTable } from '../../shared/activity/feed/feed-table.tsx';
@@ -11,14 +10,15 @@ import { ActivityLink, activityRangeOf } from './activity-link.tsx';
 import { clientNotes, periodText } from './clients-text.ts';
 import { useFailoverTexts } from './en.ts';
 import css from './failover.module.css';
+import type { IncidentTime } from './incident-time.ts';
 import { useOutageClients } from './use-outage-clients.ts';
 
 /** Lists the sessions that ended around an outage, and the locks, leaders and processes that changed. */
-export function ClientsPane({ summary }: { readonly summary: FailoverSummary }) {
+export function ClientsPane({ time }: { readonly time: IncidentTime }) {
   const t = useTranslate();
   const tFailover = useFailoverTexts();
   const navigate = useNavigate();
-  const { clients, error } = useOutageClients(summary);
+  const { clients, error } = useOutageClients(time);
   const rows = clients?.entries.map(
     (entry): ChangeRow => ({ key: keyOfEntry(entry), atMs: timeOf(entry), who: '', entry }),
   );
@@ -26,7 +26,7 @@ export function ClientsPane({ summary }: { readonly summary: FailoverSummary }) 
   const linkTo = ({ key, atMs, entry }: ChangeRow) => {
     const isSession = entry?.kind === 'write' || (entry?.kind === 'sessionEnd' && entry.removed === 0);
     const search = {
-      ...activityRangeOf(summary, atMs),
+      ...activityRangeOf(time, atMs),
       sel: key,
       kind: isSession ? 'sessions' : undefined,
     } as const;
@@ -53,7 +53,7 @@ export function ClientsPane({ summary }: { readonly summary: FailoverSummary }) 
           onOpen={(row) => void navigate(linkTo(row))}
         />
       )}
-      <ActivityLink summary={summary} />
+      <ActivityLink time={time} />
     </Pane>
   );
 }

@@ -1,32 +1,30 @@
 import { useRouter } from '@tanstack/react-router';
-import type { FailoverView } from '@vivarium/contract';
 import { Copy } from 'lucide-react';
 import { useFeedLineTexts } from '../../shared/activity/feed/feed-line.ts';
 import { Button } from '../../shared/ui/controls/button.tsx';
 import { copyText } from '../../shared/ui/output/copy.ts';
 import { linkTo } from './election-list.tsx';
 import { useFailoverTexts } from './en.ts';
-import type { ElectionStep } from './explanation.ts';
-import { incidentMarkdown } from './incident-markdown.ts';
+import { type IncidentStory, incidentMarkdown } from './incident-markdown.ts';
+import type { IncidentTime } from './incident-time.ts';
 import { useOutageClients } from './use-outage-clients.ts';
 
 interface CopyIncidentProps {
   readonly label: string;
-  readonly view: FailoverView;
-  readonly steps: readonly ElectionStep[];
-  readonly laterOutageMs: number | null;
+  readonly time: IncidentTime;
+  readonly story: IncidentStory;
 }
 
 /** Copies the shown incident as Markdown. */
-export function CopyIncident({ label, view, steps, laterOutageMs }: CopyIncidentProps) {
+export function CopyIncident({ label, time, story }: CopyIncidentProps) {
   const texts = useFeedLineTexts();
   const tFailover = useFailoverTexts();
   const router = useRouter();
-  const { clients } = useOutageClients(view.summary);
+  const { clients } = useOutageClients(time);
   const copy = (): void => {
     if (clients === undefined) return;
-    const link = new URL(router.buildLocation(linkTo(view.summary.id)).publicHref, location.href).href;
-    const markdown = incidentMarkdown({ label, view, steps, laterOutageMs, clients, link }, texts, tFailover);
+    const link = new URL(router.buildLocation(linkTo(time.id)).publicHref, location.href).href;
+    const markdown = incidentMarkdown({ label, ...story, clients, link }, texts, tFailover);
     void copyText(markdown, tFailover('markdown.copied'));
   };
   return (

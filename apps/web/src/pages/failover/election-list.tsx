@@ -16,12 +16,15 @@ interface ElectionListProps {
   readonly outages: OutageList;
   /** Set if the outages could not be read. */
   readonly error: Error | null;
-  readonly current: number | null;
+  readonly current: number | string | null;
   readonly onChoose: () => void;
 }
 
-export const linkTo = (id: number) =>
-  ({ to: '/c/$conn/failover/$id', params: { conn: currentEnsemble, id: String(id) } }) as const;
+/** @param id the ID of an election, or that of a member's outage, which is a string */
+export const linkTo = (id: number | string) =>
+  typeof id === 'number'
+    ? ({ to: '/c/$conn/failover/$id', params: { conn: currentEnsemble, id: String(id) } } as const)
+    : ({ to: '/c/$conn/failover', params: { conn: currentEnsemble }, search: { outage: id } } as const);
 
 /** Lists the recorded elections, the other outages, and the times in which the ensemble was not observed. */
 export function ElectionList({ ensemble, outages, error, current, onChoose }: ElectionListProps) {
@@ -39,13 +42,13 @@ export function ElectionList({ ensemble, outages, error, current, onChoose }: El
         )}
       </Pane>
     );
-  const open = ({ key }: ElectionRow): void => {
-    if (typeof key !== 'number') return;
+  const open = ({ key, isIncident }: ElectionRow): void => {
+    if (!isIncident) return;
     onChoose();
     void navigate(linkTo(key));
   };
   const time = (row: ElectionRow) =>
-    typeof row.key === 'number' ? (
+    row.isIncident ? (
       <Link {...linkTo(row.key)} className={css.time} onClick={onChoose}>
         {timeText(row)}
       </Link>

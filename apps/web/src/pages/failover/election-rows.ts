@@ -15,8 +15,9 @@ import type { FailoverTranslate } from './en.ts';
 
 /** One line of the list of elections and outages. */
 export interface ElectionRow {
-  /** A number is the id of a record, which the row opens. */
   readonly key: number | string;
+  /** Whether the key is the ID of an election or of a member's outage, which the row opens. */
+  readonly isIncident?: true;
   readonly sinceMs: number;
   /** The latest possible start, if the start was not seen. */
   readonly latestMs?: number | undefined;
@@ -64,6 +65,7 @@ function recordRow(summary: FailoverSummary, context: Context): ElectionRow {
   const bounds = startBoundsOf(summary);
   return {
     key: summary.id,
+    isIncident: true,
     sinceMs: bounds?.min ?? summary.startedAtMs,
     latestMs: bounds?.max,
     text: causeSentence(summary, recordedNames(summary, ensemble), t),
@@ -80,7 +82,7 @@ function downtimeText(summary: FailoverSummary, { ensemble: { standing }, t, tFa
   return tFailover(isRunning && standing.gapSinceMs !== null ? 'downtime.ongoing' : 'downtime.unmeasured');
 }
 
-function outageRow(outage: MemberOutage, { t, tFailover }: Context): ElectionRow {
+export function outageRow(outage: MemberOutage, { t, tFailover }: Omit<Context, 'ensemble'>): ElectionRow {
   const {
     id: key,
     name,
@@ -94,12 +96,14 @@ function outageRow(outage: MemberOutage, { t, tFailover }: Context): ElectionRow
   if (wasOutAtStart)
     return {
       key,
+      isIncident: true,
       sinceMs,
       text: tFailover('outAtStart', { name }),
       detail: awayMs === null ? '' : tFailover('absence.atLeast', { took: formatElapsed(awayMs, t) }),
     };
   return {
     key,
+    isIncident: true,
     sinceMs: isStartUnobserved ? startBoundsMs.min : sinceMs,
     latestMs: isStartUnobserved ? startBoundsMs.max : undefined,
     text: t(`members.became.${stateName(condition ?? { state: 'silent' })}`, { names: name, n: 1 }),

@@ -17,7 +17,7 @@ const LIVE = { to: '/c/$conn/failover', params: { conn: currentEnsemble } } as c
 const isEmpty = (search: FailoverSearch): boolean =>
   Object.values(search).every((each) => each === undefined);
 
-/** Shows the members in the last minutes, or the election that the address or a file names. */
+/** Shows the members in the last minutes, or the incident that the address or a file names. */
 export function FailoverPage() {
   const t = useTranslate();
   usePageTitle(t('nav.failover'));
@@ -41,6 +41,7 @@ export function FailoverPage() {
     lastLatest.current = latest;
   }, [id, latest, isWithdrawn, navigate]);
   if (ensemble === null) return <Heading>{t('verdict.connecting')}</Heading>;
+  const outage = file === null ? outages.members.find((each) => each.id === search.outage) : undefined;
   const go = (next: FailoverSearch): void => {
     // A position belongs to one election. Without one, the page goes on to the next election.
     const follows = id === null || (id === latest && isEmpty(next) && isFromLive.current);
@@ -55,7 +56,8 @@ export function FailoverPage() {
     <FailoverView
       ensemble={ensemble}
       outages={outages}
-      view={file?.view ?? (isListed ? data : undefined)}
+      outage={outage}
+      view={file?.view ?? (isListed && outage === undefined ? data : undefined)}
       error={file === null ? (error ?? failureReason) : null}
       fileName={file?.name}
       isLatest={file === null && (id === latest || !isListed)}
@@ -71,7 +73,7 @@ export function FailoverPage() {
         ensemble={ensemble}
         outages={outages}
         error={listError}
-        current={file === null ? id : null}
+        current={file === null ? (outage?.id ?? id) : null}
         onChoose={() => setFile(null)}
       />
     </FailoverView>

@@ -1,4 +1,4 @@
-import type { EnsembleView, OutageList, FailoverView as Recording } from '@vivarium/contract';
+import type { EnsembleView, MemberOutage, OutageList, FailoverView as Recording } from '@vivarium/contract';
 import { FAILOVERS_KEPT } from '@vivarium/timeline';
 import { type ReactNode, useMemo, useState } from 'react';
 import { isSuperseded } from '../../shared/failover/cause-sentence.ts';
@@ -24,6 +24,8 @@ import { explain } from './explanation.ts';
 import { ExplanationPane } from './explanation-pane.tsx';
 import css from './failover.module.css';
 import { FailoverHeading } from './heading.tsx';
+import { electionStory, outageStory } from './incident-markdown.ts';
+import { timeOfElection, timeOfOutage } from './incident-time.ts';
 import { laterOutageMs } from './outages.ts';
 import { type OpenedRecording, PageTools } from './page-tools.tsx';
 import { phaseStep } from './phase-step.ts';
@@ -39,6 +41,8 @@ const WITHOUT_PHASES: FailoverSearch = { show: undefined, mark: undefined, votes
 interface FailoverViewProps {
   readonly ensemble: EnsembleView;
   readonly outages: OutageList;
+  /** A selected outage of a member that caused no election. */
+  readonly outage: MemberOutage | undefined;
   /** Undefined before the first election, and while its record is fetched. */
   readonly view: Recording | undefined;
   readonly error: Error | null;
@@ -62,7 +66,7 @@ interface FailoverViewProps {
 
 /** Shows the present or one election, and keeps the ring, the lanes and the sentences at the same moment. */
 export function FailoverView(props: FailoverViewProps) {
-  const { ensemble, view, error, fileName, isLatest, search, onZoom, onOpen } = props;
+  const { ensemble, view, outage, error, fileName, isLatest, search, onZoom, onOpen } = props;
   const t = useTranslate();
   const tFailover = useFailoverTexts();
   const summary = view?.summary;
@@ -127,13 +131,17 @@ export function FailoverView(props: FailoverViewProps) {
   };
   const others = ensemble.failovers.filter(({ id }) => fileName !== undefined || id !== summary?.id);
   // A file has no activity, and the first election of an ensemble interrupts nothing.
-  const incident = fileName === undefined && summary?.cause.kind !== 'started' ? view : undefined;
+  const election = fileName === undefined && summary?.cause.kind !== 'started' ? view : undefined;
+  const incident = outage
+    ? { time: timeOfOutage(outage), story: outageStory(outage, t, tFailover) }
+    : election && {
+        time: timeOfElection(election.summary),
+        story: electionStory(election, steps, laterMs, t, tFailover),
+      };
   return (
     <>
       <FailoverHeading {...{ view, isLive, soFar }} isOutdated={isOutdated || laterMs !== null}>
-        {incident && (
-          <CopyIncident label={ensemble.label} view={incident} steps={steps} laterOutageMs={laterMs} />
-        )}
+        {incident && <CopyIncident label={ensemble.label} {...incident} />}
         <PageTools {...{ ensemble, view, onOpen, onLive, onPartition }} />
       </FailoverHeading>
       <div className={`page ${css.page}`}>
@@ -147,7 +155,7 @@ export function FailoverView(props: FailoverViewProps) {
             </p>
           </Pane>
         ) : view === undefined ? (
-          ensemble.failovers.length === 0 ? null : (
+          ensemble.failovers.length === 0 || outage !== undefined ? null : (
             <Pane title={t('failover.marks')} className={css.explanation}>
               <ErrorNote error={error} />
               {error === null ? <p className="note">{tFailover('loading')}</p> : null}
@@ -164,7 +172,7 @@ export function FailoverView(props: FailoverViewProps) {
             <ErrorNote error={error} />
           </ExplanationPane>
         )}
-        {incident === undefined || showsPhases ? null : <ClientsPane summary={incident.summary} />}
+        {incident === undefined || showsPhases ? null : <ClientsPane time={incident.time} />}
         {props.children}
       </div>
     </>

@@ -1,4 +1,4 @@
-import type { ActivityEntry, FailoverView, OutageClients } from '@vivarium/contract';
+import type { ActivityEntry, FailoverView, MemberOutage, OutageClients } from '@vivarium/contract';
 import { timeOf } from '../../shared/activity/entry-key.ts';
 import { type FeedTexts, feedLine } from '../../shared/activity/feed/feed-line.ts';
 import { causeSentence } from '../../shared/failover/cause-sentence.ts';
@@ -7,39 +7,67 @@ import { outageText } from '../../shared/failover/outage-text.ts';
 import { formatTime, formatTimestamp } from '../../shared/i18n/format.ts';
 import { escapeInvisible } from '../../shared/path.ts';
 import { clientNotes, periodText } from './clients-text.ts';
+import { outageRow } from './election-rows.ts';
 import type { FailoverTranslate } from './en.ts';
 import type { ElectionStep } from './explanation.ts';
 
-export interface Incident {
-  /** The name of the ensemble. */
-  readonly label: string;
-  readonly view: FailoverView;
-  readonly steps: readonly ElectionStep[];
+/** The parts of the Markdown that describe an election or a member's outage. */
+export interface IncidentStory {
+  readonly summary: string;
+  readonly timeline: readonly string[];
   /** When a later outage began that this record does not describe; null if there is none. */
   readonly laterOutageMs: number | null;
+}
+
+export interface Incident extends IncidentStory {
+  /** The name of the ensemble. */
+  readonly label: string;
   readonly clients: OutageClients;
   readonly link: string;
 }
 
-/** Writes an incident for a ticket or a chat: the summary, the timeline, what happened to the clients, and a link. */
-export function incidentMarkdown(incident: Incident, texts: FeedTexts, tFailover: FailoverTranslate): string {
-  const { label, view, steps, laterOutageMs, clients, link } = incident;
+export function electionStory(
+  view: FailoverView,
+  steps: readonly ElectionStep[],
+  laterOutageMs: number | null,
+  t: FeedTexts['t'],
+  tFailover: FailoverTranslate,
+): IncidentStory {
   const { summary } = view;
-  const { t, feed } = texts;
   const took = outageText(summary, t);
   const what = t('failover.heading', { what: causeSentence(summary, namesOf(view), t) });
   const timeline = steps
     .filter(({ about }) => about !== 'later')
-    .map(({ tMs, text }, index) => {
+    .map(({ tMs, text }) => {
       const time = tMs === undefined ? '' : `${formatTime(summary.startedAtMs + tMs)} · `;
-      return `${index + 1}. ${time}${literal(text)}`;
+      return time + text;
     });
+  return {
+    summary: what + (took === null ? '' : tFailover('heading.outage', { took })),
+    timeline,
+    laterOutageMs,
+  };
+}
+
+export function outageStory(
+  outage: MemberOutage,
+  t: FeedTexts['t'],
+  tFailover: FailoverTranslate,
+): IncidentStory {
+  const { text, detail } = outageRow(outage, { t, tFailover });
+  return { summary: detail === '' ? text : `${text} · ${detail}`, timeline: [], laterOutageMs: null };
+}
+
+/** Writes an incident for a ticket or a chat: the summary, the timeline, what happened to the clients, and a link. */
+export function incidentMarkdown(incident: Incident, texts: FeedTexts, tFailover: FailoverTranslate): string {
+  const { label, summary, timeline, laterOutageMs, clients, link } = incident;
+  const { t, feed } = texts;
   const blocks = [
     `## ${literal(tFailover('markdown.title', { label, time: formatTimestamp(clients.fromMs) }))}`,
     laterOutageMs === null ? '' : tFailover('earlier', { time: formatTimestamp(laterOutageMs) }),
-    literal(`${what}${took === null ? '' : tFailover('heading.outage', { took })}`),
-    `### ${t('failover.marks')}`,
-    timeline.join('\n'),
+    literal(summary),
+    timeline.length === 0 ? '' : `### ${t('failover.marks')}`,
+    timeline.map((line, index) => `${index + 1}. ${literal(line)}`).join('\n'),
     `### ${tFailover('period')}`,
     periodText(clients, tFailover, formatTimestamp),
     clientNotes(clients, tFailover).join(t('between.sentences')),

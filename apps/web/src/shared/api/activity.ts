@@ -55,7 +55,7 @@ export const outagesQuery = queryOptions({
 });
 
 /** Queries the clients' events around an election's outage. The rows stay while its times are corrected. */
-export const outageClientsQuery = (failover: number, outage: OutageClientsQuery) =>
+export const outageClientsQuery = (failover: number | string, outage: OutageClientsQuery) =>
   queryOptions({
     queryKey: ['activity clients', failover, outage],
     queryFn: ({ signal }) => get('/api/activity/clients', outage, signal),

@@ -71,6 +71,8 @@ export type FilesSearch = ReturnType<typeof validateFilesSearch>;
  */
 export const validateFailoverSearch = searchValidator({
   mark: integer,
+  /** The ID of a member's outage that caused no election. */
+  outage: text,
   /** Playback position, ms after the start of the recording. */
   t: decimal,
   show: oneOf('phases'),

@@ -1,6 +1,7 @@
 // @vitest-environment happy-dom
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { CopyIncident } from '../../../src/pages/failover/copy-incident.tsx';
+import { timeOfElection } from '../../../src/pages/failover/incident-time.ts';
 import { PageBench, press, settle } from '../../page-bench.tsx';
 import { whole } from './failovers.ts';
 
@@ -20,7 +21,11 @@ it.each([90_000, null])(
     const writeText = vi.spyOn(navigator.clipboard, 'writeText').mockResolvedValue();
     onTestFinished(() => writeText.mockRestore());
     await bench.show(
-      <CopyIncident label="prod" view={whole} steps={[]} laterOutageMs={laterMs} />,
+      <CopyIncident
+        label="prod"
+        time={timeOfElection(whole.summary)}
+        story={{ summary: '', timeline: [], laterOutageMs: laterMs }}
+      />,
       'failover',
     );
     await settle();

@@ -107,9 +107,11 @@ describe('the page Failover', () => {
     screen.getByText(/^There is no record of this election/);
   });
 
-  it('lists other outages and missed elections from the event log, without links', async () => {
+  it('lists other outages and missed elections from the event log, and links only the outages', async () => {
     const condition = { state: 'down', reason: 'refused', sinceMs: 20_000 };
-    const members = [{ name: 'zk-3', sinceMs: 20_000, condition, untilMs: 32_000, awayMs: 12_000 }];
+    const members = [
+      { id: 'a-1', name: 'zk-3', sinceMs: 20_000, condition, untilMs: 32_000, awayMs: 12_000 },
+    ];
     const missedElections = [{ leader: 'zk-4', epoch: 3, sinceMs: 40_000, untilMs: 50_000 }];
     await openPage(afterFailovers(1, 3), 'failover', { members, missedElections });
     expect(rowsOf('History')).toEqual([
@@ -117,7 +119,7 @@ describe('the page Failover', () => {
       expect.stringContaining('zk-3 went down · back after 12.0 s'),
       expect.stringContaining(sentenceOf(1)),
     ]);
-    expect(document.querySelectorAll('tbody a')).toHaveLength(1);
+    expect(document.querySelectorAll('tbody a')).toHaveLength(2);
     expect(textOf('failover-numbers')).toMatch(/Vivarium did not observe it\. ?$/);
   });
 

@@ -1,6 +1,6 @@
 // @vitest-environment happy-dom
 
-import { screen } from '@testing-library/react';
+import { fireEvent, screen } from '@testing-library/react';
 import type { ActivityEntry, OutageClients } from '@vivarium/contract';
 import { beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { FailoverPage } from '../../../src/pages/failover/failover-page.tsx';
@@ -75,4 +75,41 @@ it('does not report a quiet period if its records were dropped', async () => {
     expect(text).toContain('no longer keeps all records');
     expect(text).not.toMatch(/no changes/i);
   }
+});
+
+it('lists and copies what happened to the clients in a follower’s outage', async () => {
+  const bench = new PageBench();
+  const outage = {
+    ...{
+      id: 'a-1',
+      revision: 1,
+      name: 'zk1',
+      electionId: null,
+      sinceMs: 900_000,
+      untilMs: 920_000,
+      awayMs: 20_000,
+    },
+    ...{ startBoundsMs: { min: 899_000, max: 901_000 }, endBoundsMs: { min: 919_000, max: 921_000 } },
+  };
+  bench.answers['/activity/outages'] = () => ({ members: [outage], missedElections: [] });
+  bench.answers['/activity/clients'] = (query) => ({
+    ...QUIET,
+    entries:
+      query.get('from') === '899000' && query.get('to') === '921000' ? [lockTaken('/locks/a', 'b')] : [],
+  });
+  bench.answers['/ensemble/failover'] = () => whole;
+  const writeText = vi.spyOn(navigator.clipboard, 'writeText').mockResolvedValue();
+  onTestFinished(() => writeText.mockRestore());
+  report({ ensemble: ensemble({ failovers: [summary] }) });
+  await bench.show(<FailoverPage />, 'failover');
+  await settle();
+  const pane = () => screen.getByRole('region', { name: 'Clients in this period' }).textContent;
+  expect(pane()).not.toContain('acquired the lock');
+  fireEvent.click(screen.getByText(/zk1 stopped responding/));
+  await settle();
+  expect(pane()).toContain('Client b acquired the lock at /locks/a');
+  await press('Copy as Markdown');
+  expect(writeText.mock.calls[0]?.[0]).toMatch(
+    /zk1 stopped responding · back after 20.*acquired the lock.*outage=a-1>/s,
+  );
 });
