@@ -24,6 +24,8 @@ export function outageFaults(
   return [
     ...bannerFaults(pages, performance),
     ...records.flatMap((record) => recordFaults(record, performance)),
+    ...splitFaults(records, dashboard),
+    ...undatedFaults(pages, performance),
     ...pauseFaults(pages, records),
     ...rolloverFaults(pages, performance),
     ...alertFaults(performance),
@@ -96,6 +98,28 @@ function recordFaults(record: FailoverSummary, performance: Performance): string
   return [`an outage of ${lengthMs} ms spans a restart: ${JSON.stringify(record)}`];
 }
 
+/** An interrupted record names the leader of the next epoch, which then needs no row of its own. */
+function splitFaults(records: readonly FailoverSummary[], { log }: SimulatedDashboard): string[] {
+  return log.missedElections.flatMap(({ epoch, leader, sinceMs }) =>
+    records.some(
+      ({ suspendedMs, fromEpoch, endedAtMs }) =>
+        suspendedMs !== undefined && fromEpoch === epoch - 1 && (endedAtMs ?? 0) >= sinceMs,
+    )
+      ? `the election of ${leader} is not in the record of its outage`
+      : [],
+  );
+}
+
+/** A stall that a run has dated keeps its time after a restart. Each stall of a script comes after the first start. */
+function undatedFaults({ findings }: Pages, { freezes, disturbances }: Performance): string[] {
+  const isSeen = freezes.every(({ toMs }) =>
+    disturbances.every((each) => each.toMs < toMs - 30_000 || each.fromMs > toMs + 8_000),
+  );
+  return findings.flatMap(({ level, text }) =>
+    isSeen && level === 'advice' && / took /.test(text) ? `a stall has lost its time: ${text}` : [],
+  );
+}
+
 /** Each downtime without an election is on all three pages, with the same figure. */
 function pauseFaults({ failover, activity, findings }: Pages, records: readonly FailoverSummary[]): string[] {
   const pauses = records.filter((each) => each.state === 'ended' && each.gapMs !== null && !isElection(each));
@@ -133,6 +157,15 @@ function alertFaults(performance: Performance): string[] {
     ({ fromMs, toMs }) =>
       toMs - fromMs > STALL_MS + NOTICED_MS && wasUndisturbed(performance, fromMs - 8_000, toMs + 8_000),
   );
+  const unreported = freezes.filter(
+    ({ sid, fromMs, toMs }) =>
+      wasUndisturbed(performance, fromMs - 8_000, fromMs + NOTICED_MS) &&
+      wasUndisturbed(performance, Math.max(fromMs, toMs - 12_000), toMs + 8_000) &&
+      toMs - fromMs > 12_000 &&
+      nowMs > toMs + 8_000 &&
+      !alerts.some(({ text }) => text.includes(`m${sid} `)),
+  );
+  if (unreported.length > 0) return [`no alert about the long freeze of m${unreported[0]!.sid}`];
   return seen.flatMap((freeze) => {
     const { sid, fromMs, toMs } = freeze;
     const next = freezes.find((each) => each.sid === sid && each.fromMs > fromMs);

@@ -4,6 +4,7 @@ import { type SessionRecords, sessionsOf } from '@vivarium/timeline';
 import { wasUndisturbed } from './check-outages.ts';
 import type { Pages } from './pages.ts';
 import type { Performance } from './run-script.ts';
+import { OWN_HOST } from './session-population.ts';
 import { BUFFERED_MS } from './simulated-dashboard.ts';
 
 /** The records of session ends are stored at this interval, ms. */
@@ -11,6 +12,8 @@ const STEP_MS = 1_000;
 /** Waves of at least this many sessions are two rows if they are further apart than this, ms. */
 const [WAVE_MIN, WAVES_APART_MS] = [10, 6_000];
 const OWNERS_LISTED = 400;
+/** A row may claim the expiries that came this long before or after it, ms. */
+const AROUND_MS = 7_000;
 
 const sum = (counts: readonly number[]): number => counts.reduce((all, each) => all + each, 0);
 const numberIn = (text: string, pattern: RegExp): number =>
@@ -31,9 +34,9 @@ export function sessionContradictions(pages: Pages, { ends }: SessionRecords): s
   };
   const rows = pages.sessions.map(({ text }) => countsIn(text));
   const [ended, expired] = [sum(rows.map((row) => row.ended)), sum(rows.map((row) => row.expired))];
-  const recorded = sum(ends.map(({ count }) => count));
+  const recorded = sum(ends.filter(({ isOwn }) => !isOwn).map(({ count }) => count));
   compare('ended sessions in the rows, on the tab and in the records', ended, pages.sessionCount, recorded);
-  const known = ends.filter(({ how }) => how === 'expired');
+  const known = ends.filter(({ how, isOwn }) => how === 'expired' && !isOwn);
   compare('expired sessions in the rows and the records', expired, sum(known.map(({ count }) => count)));
   const named = sum(pages.health.map((text) => numberIn(text, /([\d,]+) sessions? from the client/)));
   compare('expired sessions on Activity and Health', expired, named);
@@ -46,8 +49,10 @@ export function sessionContradictions(pages: Pages, { ends }: SessionRecords): s
 export function sessionFalsehoods(
   { health }: Pages,
   { ends, expiries }: SessionRecords,
-  { sessions: { population, missedMs }, stage, offsets, startsMs, crashesMs }: Performance,
+  performance: Performance,
 ): string[] {
+  const { sessions, stage, offsets, startsMs, crashesMs } = performance;
+  const { population, missedMs } = sessions;
   const found = new Set<string>();
   const holds = ({ fromMs, atMs }: (typeof expiries)[number], trueMs: number): boolean =>
     offsets.some(({ offsetMs }) => trueMs + offsetMs >= fromMs && trueMs + offsetMs <= atMs);
@@ -77,15 +82,21 @@ export function sessionFalsehoods(
   const stated = health.filter((text) => /^(At least )?[\d,]+ sessions? (from .* )?expired/.test(text));
   for (const text of stated) {
     const hosts: string[] = /from /.test(text.split(' · ')[0]!) ? text.match(/10\.0\.0\.\d+/g)! : [];
-    const meant = expired.filter(({ host }) => hosts.length === 0 || hosts.includes(host));
+    const meant = expired.filter(({ host }) =>
+      hosts.length === 0 ? host !== OWN_HOST : hosts.includes(host),
+    );
     const observed = meant.filter(({ id }) => recorded.has(id));
     const said = numberIn(text, /([\d,]+) session/);
     if (said > meant.length || (said < observed.length && !text.startsWith('At least')))
       found.add(`${meant.length} expired: ${text}`);
   }
   const summed = stated.filter((text) => !/ hosts expired/.test(text));
-  if (sum(summed.map((text) => numberIn(text, /([\d,]+) session/))) > expired.length)
-    found.add('Health counts a session twice');
+  const total = sum(summed.map((text) => numberIn(text, /([\d,]+) session/)));
+  if (total > expired.length) found.add('Health counts a session twice');
+  // No script is long enough for an expiry to leave Health.
+  if (total < performance.statedExpiries)
+    found.add(`Health's count fell from ${performance.statedExpiries} to ${total}`);
+  performance.statedExpiries = Math.max(performance.statedExpiries, total);
   return [...found];
 }
 
@@ -96,7 +107,7 @@ export function waveFaults({ sessions: rows }: Pages, performance: Performance):
   if (offsets.length > 1) return [];
   const { offsetMs } = offsets[0]!;
   const ended = [...sessions.population.all.values()]
-    .flatMap(({ end, path }) => (end === null ? [] : { atMs: end.atMs, isWatched: path !== null }))
+    .flatMap(({ end, path }) => (end === null ? [] : { ...end, isWatched: path !== null }))
     .sort((a, b) => a.atMs - b.atMs);
   return rows.flatMap(({ entry, text }) => {
     if (entry.kind !== 'sessionEnd') return [];
@@ -104,6 +115,10 @@ export function waveFaults({ sessions: rows }: Pages, performance: Performance):
     const [fromMs, toMs] = [Math.min(endedAfterMs, firstAtMs) - offsetMs, atMs - offsetMs];
     const within = ended.filter((each) => each.atMs >= fromMs - STEP_MS && each.atMs <= toMs + STEP_MS);
     if (within.length < count) return `only ${within.length} sessions ended at the time of "${text}"`;
+    const around = ended.filter(
+      (each) => each.how === 'expired' && each.atMs >= fromMs - AROUND_MS && each.atMs <= toMs + AROUND_MS,
+    );
+    if (around.length < (entry.leaderCount ?? 0)) return `only ${around.length} expired around "${text}"`;
     const isSeen = disturbances.length === 0 || wasUndisturbed(performance, fromMs - 60_000, toMs);
     if (!isSeen || !within.every(({ isWatched }) => isWatched)) return [];
     const split = within.findIndex((each, at) => at > 0 && each.atMs - within[at - 1]!.atMs > WAVES_APART_MS);
@@ -129,7 +144,20 @@ export function endedListFaults(
     const { path } = performance.sessions.population.all.get(BigInt(id!))!;
     return how !== recorded.get(BigInt(id!)) || paths.some((each) => each !== path);
   });
+  const { sessions, disturbances, crashesMs, offsets } = performance;
+  const stop = disturbances.at(-1);
+  const isContinued =
+    stop?.isRestart &&
+    !crashesMs.includes(stop.fromMs) &&
+    offsets.length === 1 &&
+    sessions.dumpedMs >= stop.toMs;
+  // These were in the last `dump` before the stop, and this run has had one without them.
+  const forgotten = (isContinued ? [...sessions.dumpedAtStop] : []).filter((id) => {
+    const { path, end } = sessions.population.all.get(id)!;
+    return path !== null && end !== null && end.atMs < sessions.dumpedMs && !recorded.has(id);
+  });
   return [
+    forgotten.length === 0 ? [] : `${forgotten.length} owners that ended around the stop have no record`,
     ended.length === Math.min(recorded.size, OWNERS_LISTED)
       ? []
       : `${ended.length} of ${recorded.size} owners are listed`,

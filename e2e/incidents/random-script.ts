@@ -142,7 +142,10 @@ export function randomScript(prng: SimPrng, voters: number): Script {
     [6, 'connect 10.0.0.9 5 10'],
   );
   if (prng.chance(2, 3)) steps.push([5, 'write']);
+  if (prng.chance(1, 2)) steps.push([0, 'ownSessions 3']);
   const last: Step[] = [
+    // The restarted run would otherwise be the first to find the latest ends.
+    [120, 'listSessions'],
     [120, 'stopVivarium'],
     [121, 'startVivarium'],
     [130, 'look'],

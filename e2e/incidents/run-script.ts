@@ -22,12 +22,17 @@ const SECOND_US = 1_000_000;
  * One line of a script: `SECOND ACT [ARGUMENT]`. An act on a member names it as `leader`, `follower` or `other` (the
  * last follower), which keep their first meaning, as `current` (the leader at that time), as `same` (the member
  * of the last act), as `currentFollowerN` or by its ID. A name keeps its meaning in acts with the same further word.
- * The other acts are `stopVivarium`, `crashVivarium`, `startVivarium`, `setClock SECONDS`, `sleep SECONDS` and `look`.
+ * The other acts are `stopVivarium`, `crashVivarium`, `startVivarium`, `setClock SECONDS`, `sleep SECONDS`, `look`, and `check`,
+ * which is a look whose pages a scenario does not print. `listSessions` reads `dump` at once.
  * `connect HOST COUNT TIMEOUT_SECONDS [znodes]` opens sessions, and each `Fate` takes such a host. `pace PACE` sets how
  * often Health reads the sessions in the whole run. `write` starts a steady writer. `nearRollover MEMBER` moves a leader's
  * zxid counter close to its end, and `rollOver MEMBER` makes that leader step down.
+ * Three more settings apply to the whole run: each run of the dashboard opens `ownSessions COUNT`, `unlisted` members reject
+ * `cons` and `dump`, and `idle` members have no request or fsync under way when they freeze.
  */
 export type Script = readonly string[];
+
+const isSetting = (line: string): boolean => / (pace|ownSessions|unlisted|idle)\b/.test(line);
 
 /** A difference between the dashboard's clock and the true time. */
 interface ClockOffset {
@@ -57,6 +62,8 @@ export interface Performance {
   /** The true times at which the dashboard was started. */
   readonly startsMs: number[];
   readonly crashesMs: number[];
+  /** The highest number of expired sessions that Health has stated at a look. */
+  statedExpiries: number;
   offsets: readonly ClockOffset[];
 }
 
@@ -75,8 +82,18 @@ export async function runScript(seed: number, setUp: SetUp, script: Script, look
   const { machine, world, truth } = stage;
   const population = new SessionPopulation(stage, START_MS);
   const figures = new MemberFigures(stage);
-  const pace = script.find((line) => line.includes(' pace '))?.split(' ')[2] ?? 'watched';
-  const sessions = { population, pace, missedMs: new Map() } as SessionStage;
+  const settings = new Map(
+    script.filter(isSetting).map((line) => line.split(' ').slice(1) as [string, string]),
+  );
+  const sessions = {
+    population,
+    pace: settings.get('pace') ?? 'watched',
+    ownCount: Number(settings.get('ownSessions') ?? 0),
+    isUnlisted: settings.has('unlisted'),
+    missedMs: new Map(),
+    dumpedMs: 0,
+    dumpedAtStop: [],
+  } as SessionStage;
   const performance: Performance = {
     stage,
     sessions,
@@ -87,6 +104,7 @@ export async function runScript(seed: number, setUp: SetUp, script: Script, look
     seenStops: [],
     startsMs: [],
     crashesMs: [],
+    statedExpiries: 0,
     offsets: [{ offsetMs: START_MS, untilMs: Number.POSITIVE_INFINITY }],
   };
   const cast = new Map<string, number>();
@@ -104,7 +122,7 @@ export async function runScript(seed: number, setUp: SetUp, script: Script, look
   let lastSid = 0;
   machine.aheadMs = START_MS;
   try {
-    for (const line of ['5 startVivarium', ...script.filter((each) => !each.includes(' pace '))]) {
+    for (const line of ['5 startVivarium', ...script.filter((each) => !isSetting(each))]) {
       const [second, act = '', argument = '', ...more] = line.split(' ');
       const atMs = Number(second) * 1_000;
       await machine.runUntil(atMs * 1_000);
@@ -114,7 +132,8 @@ export async function runScript(seed: number, setUp: SetUp, script: Script, look
         if (stop !== undefined) stop.toMs = atMs;
         performance.startsMs.push(atMs);
         noteStops(dashboard, performance);
-      } else if (act === 'look') await look(dashboard!, performance, act);
+      } else if (act === 'look' || act === 'check') await look(dashboard!, performance, act);
+      else if (act === 'listSessions') await dashboard!.sessions.list();
       else if (act === 'stopVivarium' || act === 'crashVivarium') {
         await look(dashboard!, performance, act);
         if (act === 'crashVivarium') performance.crashesMs.push(atMs);
@@ -150,7 +169,7 @@ export async function runScript(seed: number, setUp: SetUp, script: Script, look
           )!.atMs;
           performance.freezes.push({ sid: lastSid, fromMs, toMs: atMs });
           population.wake(lastSid, atMs - fromMs);
-          figures.noteFreeze(lastSid, atMs - fromMs);
+          if (!settings.has('idle')) figures.noteFreeze(lastSid, atMs - fromMs);
         }
         performance.acts.push({ atMs, act: act as MemberAct, sid: lastSid });
         if (act === 'nearRollover' || act === 'rollOver') figures[act](lastSid);

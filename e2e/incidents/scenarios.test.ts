@@ -44,8 +44,10 @@ it.each(readdirSync(DIRECTORY))('shows the pages of %s', async (name) => {
   const shown: string[] = [];
   const setUp = head.includes(' connect ') ? { ...STOCK, whitelist: ['srvr', 'mntr'] } : STOCK;
   await runScript(1, setUp, script, async (dashboard, performance, act) => {
-    if (act !== 'look') return;
+    if (act !== 'look' && act !== 'check') return;
     const nowMs = performance.stage.machine.wallMs();
+    expect.soft(faultsOf(await readPages(dashboard, nowMs, 'any'), dashboard, performance)).toEqual([]);
+    if (act === 'check') return;
     const { banner, failover, activity, sessions, ended, health, findings } = await readPages(
       dashboard,
       nowMs,
@@ -60,7 +62,6 @@ it.each(readdirSync(DIRECTORY))('shows the pages of %s', async (name) => {
           ? ''
           : section('Alerts', [...new Set(performance.alerts.map(({ text }) => text))])),
     );
-    expect.soft(faultsOf(await readPages(dashboard, nowMs, 'any'), dashboard, performance)).toEqual([]);
   });
   await expect([head, ...shown].join(SEPARATOR)).toMatchFileSnapshot(file);
 });

@@ -8,6 +8,8 @@ const TICK_MS = 2_000;
 /** A member closes a connection without a session, such as that of a command, after this long, ms. */
 const SESSIONLESS_MS = 10_000;
 export const OWN_SESSION = 1n;
+/** The host of the sessions that each run of the dashboard opens. */
+export const OWN_HOST = '127.0.0.2';
 
 /** What clients do. After `killClients` they have no connection; after `freezeClients` they keep it but are silent. */
 export type Fate = 'killClients' | 'freezeClients' | 'closeClients';
@@ -49,8 +51,8 @@ export class SessionPopulation {
     this.#step();
   }
 
-  connect(host: string, count: number, timeoutMs: number, hasZnode: boolean): void {
-    for (let added = 0; added < count; added++) {
+  connect(host: string, count: number, timeoutMs: number, hasZnode: boolean): TrueSession[] {
+    return Array.from({ length: count }, (_, added) => {
       const id = OWN_SESSION + BigInt(this.all.size);
       const path = hasZnode ? `/workers/w${id}` : null;
       // The clients' heartbeats are spread over their interval.
@@ -58,7 +60,12 @@ export class SessionPopulation {
       const session = { id, host, timeoutMs, path, heardMs, fate: null, member: null, end: null };
       this.all.set(id, session);
       this.#open.push(session);
-    }
+      return session;
+    });
+  }
+
+  hasEndedFor({ end }: TrueSession, ms: number): boolean {
+    return end !== null && this.#nowMs - end.atMs >= ms;
   }
 
   strike(host: string, fate: Fate): void {

@@ -11,6 +11,7 @@ import { EnsembleViewModel } from '../../apps/server/src/source/ensemble/views/v
 import type { Stage } from '../../packages/sim/test/observer/faults.ts';
 import { startObserver } from '../../packages/sim/test/observer/start-observer.ts';
 import { followHealth, type SentAlert } from './simulated-health.ts';
+import { openOwnSessions } from './simulated-own-sessions.ts';
 import { followSessions, type SessionStage } from './simulated-sessions.ts';
 
 /** The event log writes its lines after this long unless it is flushed, so a crash loses the newer ones, ms. */
@@ -64,7 +65,8 @@ export async function startDashboard(
     subscribe: (listener: (event: TimelineEvent) => void) =>
       observer.subscribe(({ event }) => listener(event)),
   };
-  const sessions = followSessions(stage, sessionStage, log, status);
+  const clients = await openOwnSessions(stage, sessionStage, directory);
+  const sessions = followSessions(stage, sessionStage, log, status, clients.own);
   const health = await followHealth(stage, status, directory, alerts);
   return {
     log,
@@ -74,6 +76,7 @@ export async function startDashboard(
     viewModel,
     async stop(how: 'stop' | 'crash'): Promise<void> {
       sessions.stop(how);
+      await clients.stop(how);
       unsubscribe();
       observer.stop();
       if (how === 'stop') recorder.close();

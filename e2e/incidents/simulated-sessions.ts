@@ -13,6 +13,7 @@ import { SeenChanges, WINDOW_MS } from '../../apps/server/src/history/activity/r
 import { ClientRegistry } from '../../apps/server/src/history/activity/store/client-registry.ts';
 import type { EventLog } from '../../apps/server/src/history/activity/store/event-log.ts';
 import { sessionEndStore } from '../../apps/server/src/history/activity/store/session-end-store.ts';
+import type { OwnSessions } from '../../apps/server/src/source/connection/own-sessions.ts';
 import type { EnsembleViewModel } from '../../apps/server/src/source/ensemble/views/view-model.ts';
 import type { ListReader } from '../../apps/server/src/source/four-letter/ask-members.ts';
 import { SessionEnds } from '../../apps/server/src/source/sessions/session-ends.ts';
@@ -24,35 +25,49 @@ import { OWN_SESSION, type SessionPopulation } from './session-population.ts';
 export interface SessionStage {
   readonly population: SessionPopulation;
   readonly pace: CollectionPace;
+  /** The number of sessions that each run of the dashboard opens. */
+  readonly ownCount: number;
+  /** Whether the members reject `cons` and `dump`. */
+  readonly isUnlisted: boolean;
   /** The true time at which a leader's `dump` first lacked a session that the same run of the dashboard had in one. */
   readonly missedMs: Map<bigint, number>;
+  /** The true time of a leader's latest `dump`, and the sessions in the last one before the dashboard stopped. */
+  dumpedMs: number;
+  dumpedAtStop: readonly bigint[];
 }
 
 /** Stands in for the client of the four-letter commands. Its answers take no time. */
-function askerOf({ world, machine }: Stage, { population }: SessionStage) {
+function askerOf({ world, machine }: Stage, { population, isUnlisted }: SessionStage) {
+  const lists = (id: number): boolean => !isUnlisted && population.serves(id);
   const members = world.hosts.map(({ sid }) => ({ id: sid }));
   const askAll = async <T>({ word, text }: ListReader<T>, _timing: unknown, asked = members) => ({
     replies: asked
-      .filter(({ id }) => population.serves(id))
+      .filter(({ id }) => lists(id))
       .map(({ id }) => {
         const list = text(word === 'cons' ? population.cons(id) : population.dump(id));
         return { member: id, list, atMs: machine.wallMs(), source: 'fourLetter' };
       }),
     blind: asked
-      .filter(({ id }) => !population.serves(id))
+      .filter(({ id }) => !lists(id))
       .map(({ id }) => ({ member: id, word, line: null, reason: { code: 'notAsked' } })),
   });
   return { members, askAll };
 }
 
-function noteMissed(sessions: SessionSources, { world }: Stage, { missedMs }: SessionStage): void {
+/** Returns a function to call when the dashboard stops. */
+function noteMissed(sessions: SessionSources, { world }: Stage, stage: SessionStage): () => void {
+  const { missedMs } = stage;
   let dumped: bigint[] = [];
   sessions.onDump((dumps) => {
     const { expiries } = dumps.find(({ list }) => list.expiries.get(OWN_SESSION))?.list ?? {};
     if (expiries === undefined) return;
     for (const id of dumped) if (!expiries.has(id)) missedMs.set(id, world.schedule.nowUs / 1_000);
     dumped = [...expiries.keys()];
+    stage.dumpedMs = world.schedule.nowUs / 1_000;
   });
+  return () => {
+    stage.dumpedAtStop = dumped;
+  };
 }
 
 export function followSessions(
@@ -60,16 +75,17 @@ export function followSessions(
   sessionStage: SessionStage,
   log: EventLog,
   status: { readonly viewModel: EnsembleViewModel },
+  own: OwnSessions,
 ) {
   const { machine } = stage;
   const { population, pace } = sessionStage;
   const wallMs = () => machine.wallMs();
   const sessions = new SessionSources({ fourLetter: askerOf(stage, sessionStage) as never });
-  const isOwn = (id: bigint): boolean => id === OWN_SESSION;
+  const isOwn = (id: bigint): boolean => id === OWN_SESSION || own.has(id);
   const source = {
     sessions,
     transactions: { history: null, listen: () => {} },
-    writer: { clients: { hasOpened: isOwn, own: { sessions: { expired: [] } } } },
+    writer: { clients: { hasOpened: isOwn, own: { sessions: own } } },
     status,
   };
   const aliases = { of: hex64 };
@@ -80,7 +96,7 @@ export function followSessions(
   sessions.listen((lines) => {
     for (const { session, address } of lines) clients.note(session, address);
   });
-  noteMissed(sessions, stage, sessionStage);
+  const noteStop = noteMissed(sessions, stage, sessionStage);
   const seen = new SeenChanges(log, () => false);
   const owners = new EphemeralOwnerLookup({ lastStat: () => undefined } as never);
   sessions.onDump((dumps) => owners.noteDumps(dumps));
@@ -105,6 +121,7 @@ export function followSessions(
     replica: () => null,
   };
   return {
+    list: () => sessions.dumps(),
     /** Returns the Sessions tab of Activity, the list of ended sessions, and the fact from which Health reports expiries. */
     async read() {
       step();
@@ -120,9 +137,11 @@ export function followSessions(
     stop(how: 'stop' | 'crash'): void {
       for (const stop of stops) stop();
       facts.close();
+      noteStop();
       population.onEnd = () => {};
       if (how === 'crash') return;
-      step();
+      ends.close();
+      coverage.update(ends.coverage);
       coverage.close();
       seen.flush();
     },

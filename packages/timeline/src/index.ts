@@ -135,6 +135,8 @@ export {
   type ReasonTexts,
   type StorageAction,
 } from './reason/reason.ts';
+export { clientExpiries } from './sessions/client-expiries.ts';
+export type { RestoredSighting } from './sessions/listed-sessions.ts';
 export type { SessionCoverage } from './sessions/session-coverage.ts';
 export {
   currentExpiries,

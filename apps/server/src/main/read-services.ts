@@ -90,7 +90,7 @@ export function openReaders(context: EnsembleContext, eventLog: EventLog) {
 
 function openSessionEnds({ stack, source, wallMs }: EnsembleContext, eventLog: EventLog): SessionEnds {
   const ends = new SessionEnds(source, sessionEndStore(eventLog), wallMs);
-  stack.defer(() => ends.step());
+  stack.defer(() => ends.close());
   stack.defer(repeat(1_000, () => ends.step()));
   return ends;
 }

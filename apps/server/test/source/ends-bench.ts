@@ -58,6 +58,8 @@ export function endsBench(held: Readonly<Record<string, readonly string[]>> = {}
       stored,
       storedOwners,
       sinceMs: 0,
+      addListed: () => {},
+      takeListed: () => [],
       add: (each) => added.push(each),
       addOwners: (each) => addedOwners.push(...each),
     },

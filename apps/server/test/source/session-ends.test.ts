@@ -33,7 +33,7 @@ it.each([
   expect(ends.unheardAt(ID, 31_000)?.host).toBe('10.0.0.7');
 });
 
-it('withdraws a lost session without an ID once its server has shown that it never existed', () => {
+it('withdraws a lost session once it has turned out not to have expired', () => {
   const { ends, added } = endsBench();
   const [refuted, unanswered, known] = [
     { id: null, atMs: 1 },
@@ -42,10 +42,13 @@ it('withdraws a lost session without an ID once its server has shown that it nev
   ];
   ends.readLost([refuted, unanswered, known]);
   ends.step();
-  ends.readLost([unanswered]);
+  ends.readLost([unanswered, known]);
   ends.step();
   expect(ends.records.ends.map(({ atMs }) => atMs)).toEqual([2, 3]);
   expect(added.at(-1)?.ends).toMatchObject([{ atMs: 1, revision: 2, count: 0 }]);
+  ends.readLost([unanswered]);
+  ends.step();
+  expect(ends.records.ends.map(({ atMs }) => atMs)).toEqual([2]);
 });
 
 it.each(['tap', 'member'] as const)('replaces a polled cause with that from the %s', (source) => {

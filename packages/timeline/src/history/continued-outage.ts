@@ -6,6 +6,7 @@
 // For example, quorum is lost in epoch 4, and Vivarium restarts 40 s later. The view lists the interrupted record with
 // the sequel appended to it. If the next leader has epoch 5, nobody led in between, and the record has the whole length.
 // If it has epoch 6, the interrupted record ends at an unknown time, and the sequel is listed as an outage of its own.
+// If the leader of epoch 5 already serves at the start, the record names it, and has only the length that was observed.
 
 import { type EnsembleView, isEmbedded } from '../model/ensemble-view.ts';
 import type { TimedEvent } from '../model/event-times.ts';
@@ -19,6 +20,7 @@ import {
 import { hasQuorum } from '../model/verdict.ts';
 import { BLIP_MS, HUNG_MS, PROMPT_MS, SHORT_STOP_MS, STRAGGLERS_MS } from '../model/waiting-times.ts';
 import { addMark } from './failover-marks.ts';
+import { unobservedLane } from './failover-unnoticed.ts';
 import { boundsOf, latestStartOf } from './fold-outage-bounds.ts';
 import {
   hasSilenceEnded,
@@ -134,6 +136,7 @@ function mayHaveUsedEpoch({ cause: { absent = [] }, fromLeader }: FailoverRecord
 
 /** An unchanged epoch refutes an outage that the members have noticed, and the first moment of one does not show its cause. */
 function isWorthKeeping({ record, leastMs }: InterruptedOutage, view: EnsembleView): boolean {
+  if (successorOf(record, view) !== null) return true;
   if (view.outages?.some(({ kind, electionId }) => kind === 'ensemble' && electionId === record.id))
     return true;
   return leastMs >= BLIP_MS && (record.cause.kind === 'silent' || !hasLeaderStayed(record, view));
@@ -141,6 +144,11 @@ function isWorthKeeping({ record, leastMs }: InterruptedOutage, view: EnsembleVi
 
 function hasLeaderStayed({ fromEpoch }: FailoverRecord, { verdict, epoch }: EnsembleView): boolean {
   return verdict.kind === 'led' && epoch !== null && epoch === fromEpoch;
+}
+
+/** Returns the present leader if it has the epoch after the record's, so that nobody has led in between. */
+function successorOf({ fromEpoch }: FailoverRecord, { verdict, epoch }: EnsembleView): number | null {
+  return verdict.kind === 'led' && fromEpoch !== null && epoch === fromEpoch + 1 ? verdict.leader : null;
 }
 
 /** Returns the IDs by which this run knows the members of an interrupted silence. */
@@ -177,13 +185,39 @@ function endedUnseen(
   const { record, leastMs: min, untilMs } = interrupted;
   const servedMs = Math.max(untilMs, sequel?.servedMs ?? wallMs);
   const max = Math.max(min, servedMs - (record.earlierStart?.earliestMs ?? record.startedMs));
-  return {
+  const ended: FailoverRecord = {
     ...withStop(interrupted, view),
     state: 'ended',
     toLeader: isSilence(interrupted) && hasLeaderStayed(record, view) ? record.fromLeader : record.toLeader,
     endedMs: Math.max(untilMs, sequel?.startedMs ?? wallMs),
     servedMs,
     gapBoundsMs: { min, max },
+  };
+  return sequel === undefined ? withSuccessor(ended, interrupted, view) : ended;
+}
+
+/** Names the leader that was elected while Vivarium did not run. */
+function withSuccessor(
+  record: FailoverRecord,
+  interrupted: InterruptedOutage,
+  view: EnsembleView,
+): FailoverRecord {
+  const leader = view.members.find(({ id }) => id === successorOf(record, view));
+  if (leader === undefined) return record;
+  const toLeader = recordedId(leader.id, interrupted, view);
+  const isDrawn = record.lanes.some(({ member }) => member === toLeader);
+  // A silence may have ended unseen, unless the silent leader was replaced soon afterward.
+  const isCause =
+    isSilence(interrupted) &&
+    record.cause.member !== null &&
+    toLeader !== record.fromLeader &&
+    (record.suspension?.forMs ?? 0) <= SHORT_STOP_MS;
+  return {
+    ...record,
+    cause: isCause ? noticedCause(record) : record.cause,
+    toEpoch: view.epoch,
+    toLeader,
+    lanes: isDrawn ? record.lanes : [...record.lanes, { ...unobservedLane(leader), member: toLeader }],
   };
 }
 

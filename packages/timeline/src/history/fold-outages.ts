@@ -68,7 +68,9 @@ function withDoubtedLengths({ interrupted }: EnsembleView, view: EnsembleView, n
   );
 }
 
-function hasLastedThroughStop({ earlierStart, isKept, fromEpoch, toEpoch }: FailoverRecord): boolean {
+function hasLastedThroughStop(record: FailoverRecord): boolean {
+  const { earlierStart, isKept, fromEpoch, toEpoch, state, gapMs } = record;
+  if (state === 'ended' && gapMs === null) return false;
   return earlierStart !== undefined && !isKept && fromEpoch !== null && toEpoch === fromEpoch + 1;
 }
 

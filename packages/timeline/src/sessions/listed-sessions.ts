@@ -39,6 +39,9 @@ interface Sighting {
   isUndumped: boolean;
 }
 
+/** The part of a sighting that still holds after a restart. */
+export type RestoredSighting = Pick<Sighting, 'host' | 'timeoutMs' | 'ephemerals' | 'seenMs' | 'dumped'>;
+
 /** Follows the sessions that the members list, and finds those that have ended. */
 export class ListedSessions {
   readonly #sightings = new Map<bigint, Sighting>();
@@ -63,6 +66,10 @@ export class ListedSessions {
     const sighting = this.#see(session, atMs);
     sighting.host = host ?? sighting.host;
     sighting.timeoutMs = timeoutMs;
+  }
+
+  restore(session: bigint, sighting: RestoredSighting): void {
+    Object.assign(this.#see(session, sighting.seenMs), sighting);
   }
 
   readWritability(isWritable: boolean, atMs: number): void {

@@ -23,7 +23,7 @@ import {
   type SessionEndCause,
   sessionsOf,
 } from './session-end.ts';
-import { ENDED_TOGETHER_MS, SLOW_REPLY_MS } from './session-times.ts';
+import { ENDED_TOGETHER_MS, LOST_MS, SLOW_REPLY_MS } from './session-times.ts';
 
 /** Records stay in memory, and can be corrected, for this long. */
 const KEPT_MS = HOUR_MS;
@@ -181,6 +181,13 @@ export class SessionFold {
     const id = this.#nextId();
     this.#put({ id, revision: 1, ...facts, count: 1, clients: [] });
     return id;
+  }
+
+  /** Takes an outage that has ended. No lost session has expired in it, and a new leader has restarted their timeouts. */
+  extendLost(outageFromMs: number, atMs: number): void {
+    for (const end of this.#ends.values())
+      if (end.lostId !== undefined && end.atMs + LOST_MS >= outageFromMs && end.atMs < atMs)
+        this.#revise(end, { atMs });
   }
 
   withdrawLost(recordId: string): void {

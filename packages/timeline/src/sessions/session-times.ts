@@ -8,6 +8,8 @@ export const DUMP_CLOCK_MS = 1_500;
 export const HEARTBEAT_REPORT_MS = TICK_MS / 2;
 /** A reply or a watch event can arrive this long after the state that it shows. */
 export const SLOW_REPLY_MS = 2_000;
+/** A session that Vivarium has lost expires within this time, once there is a leader. */
+export const LOST_MS = 120_000;
 /**
  * Sessions end together if no pause between them is longer. The expiries of one failure are spread over a heartbeat
  * interval, which is a third of the timeout, and a tick.

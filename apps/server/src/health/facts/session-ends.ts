@@ -1,6 +1,6 @@
 import {
+  clientExpiries,
   type ExpiryCount,
-  expiriesAround,
   type SessionEnd,
   type SessionRecords,
   sessionsOf,
@@ -31,9 +31,8 @@ export interface ExpirySigns {
   /** The sessions of other programs that are known to have expired, and those that ended for an unknown reason. */
   readonly expired: readonly SessionEndFact[];
   readonly unknown: readonly SessionEndFact[];
+  /** The leader's counts, without Vivarium's own sessions. */
   readonly counts: readonly ExpiryCount[];
-  /** Number of Vivarium's own sessions that `counts` may include. */
-  readonly own: number;
 }
 
 const REPORTS = ['tap', 'member', 'log'] as const;
@@ -65,38 +64,25 @@ export const sessionEnds: Collector<ExpirySigns> = {
             event.kind === 'session-expired' && event.session ? BigInt(event.session) : [],
           ),
         );
-        record.readLost(source.writer.clients.own.sessions.expired);
+        const own = source.writer.clients.own.sessions;
+        record.readLost(own.expired);
+        if (record.isExpiring) own.settleLost();
         const { records } = record;
         const isRecent = ({ atMs }: { readonly atMs: number }): boolean => nowMs - atMs < ENDS_RETENTION_MS;
         const ends = records.ends.filter((end) => isRecent(end) && end.how !== 'closed');
         // A count must not outlast the records of its sessions, or they would be reported again without their names.
-        const counts = records.expiries.filter(({ fromMs }) => isRecent({ atMs: fromMs }));
-        // The leader's count of a session that Vivarium has lost can come a timeout later.
-        const lost = records.ends.filter(
-          ({ lostId, atMs }) => lostId !== undefined && isRecent({ atMs: atMs + ENDS_RETENTION_MS / 5 }),
-        );
+        const isCurrent = ({ fromMs }: ExpiryCount): boolean => isRecent({ atMs: fromMs });
         const isObserved =
           (listed().value?.expiriesAtMs ?? null) !== null ||
           (metrics().value ?? []).some(({ value }) => metric(value, 'stale_sessions_expired') !== null);
-        const key = [isObserved, ends.length, counts.length, lost.length].join();
+        const key = [isObserved, ends.length, records.expiries.filter(isCurrent).length].join();
         if (last?.records === records && last.key === key) return { value: last.value };
-        const ownEnds = ends.filter(
-          ({ isOwn, how, evidence }) => isOwn && (how === 'expired' || evidence.includes('deadline')),
-        );
-        const own = ownEnds.flatMap((end) => sessionsOf(end).map(({ session }) => session));
-        // A leader's count is lost with its process, so it may lack these sessions.
-        const counted = ownEnds.reduce(
-          (sum, end) =>
-            sum + (end.how === 'expired' ? end.count : Math.min(end.count, expiriesAround(counts, end))),
-          0,
-        );
         const others = ends.filter(({ isOwn }) => !isOwn);
         const value = {
           isObserved,
           expired: others.filter(({ how }) => how === 'expired').flatMap(factsOf),
           unknown: others.filter(({ how }) => how === 'unknown').flatMap(factsOf),
-          counts,
-          own: counted + lost.filter(({ lostId }) => !lostId || !own.includes(BigInt(lostId))).length,
+          counts: clientExpiries(records.expiries, records.ends).filter(isCurrent),
         };
         last = { records, key, value };
         return { value };

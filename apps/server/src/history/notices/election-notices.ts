@@ -1,5 +1,12 @@
 import type { NoticeFacts } from '@vivarium/contract';
-import { estimateOutage, type FailoverRecord, isElection, isVague, startBoundsOf } from '@vivarium/timeline';
+import {
+  type Bounds,
+  estimateOutage,
+  type FailoverRecord,
+  isElection,
+  isVague,
+  startBoundsOf,
+} from '@vivarium/timeline';
 import { failoverSummaryOf } from '../../source/ensemble/views/failover-views.ts';
 import type { LoggedEvent } from '../activity/store/event-log.ts';
 import type { TimedNotice } from './outage-notices.ts';
@@ -28,10 +35,17 @@ export function electedFacts(
     if (length !== null) facts.gapBoundsMs = gapBoundsMs;
   }
   if (length !== null && length.kind !== 'exact') facts.gapEstimate = { kind: length.kind, ms: length.ms };
-  const startBoundsMs = startBoundsOf(summary);
+  const startBoundsMs = unseenElectionOf(record) ?? startBoundsOf(summary);
   if (startBoundsMs !== null) facts.startBoundsMs = startBoundsMs;
   if (isUnobserved) facts.isUnobserved = true;
   return facts;
+}
+
+/** Returns between which times a continued outage has ended, if that was while Vivarium did not run. */
+function unseenElectionOf({ earlierStart, gapMs, suspension, servedMs }: FailoverRecord): Bounds | null {
+  if (earlierStart === undefined || gapMs !== null || suspension === undefined || servedMs === undefined)
+    return null;
+  return { min: suspension.sinceMs, max: servedMs };
 }
 
 /** Returns an event for each logged leader whose election has none, because Vivarium was stopped or crashed then. */

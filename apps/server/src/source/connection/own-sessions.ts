@@ -24,10 +24,11 @@ const AT_ONCE_MAX = 16;
 
 type AbandonedSession = Parameters<NonNullable<ZooKeeperOptions['onAbandon']>>[0];
 
-/** A session of this process that has expired, or will. */
+/** A session of this dashboard that has expired, or may. */
 export interface ExpiredSession {
   /** Null if the server never answered the request for it. */
   readonly id: bigint | null;
+  /** Since when it has had no connection. */
   readonly atMs: number;
 }
 
@@ -41,8 +42,15 @@ export function isOwnTimeout(timeoutMs: number | null): boolean {
  * member through another member, because its expiry would look like the fault of a client.
  */
 export class OwnSessions {
+  /** Called when `unclosed` has changed. */
+  onUnclosed: () => void = () => {};
+  wallMs: () => number = () => Date.now();
   /** Oldest first. Ended sessions are kept too, because members list them until they expire. */
   readonly #opened = new Set<bigint>();
+  readonly #unclosed = new Set<bigint>();
+  /** The sessions that have lost their connection, or that an earlier run has left. */
+  readonly #losses = new Map<bigint, ExpiredSession>();
+  readonly #abandoned = new Set<bigint>();
   readonly #closing = new Set<Promise<void>>();
   readonly #stopped = new AbortController();
   readonly #stopping = new AbortController();
@@ -51,9 +59,30 @@ export class OwnSessions {
   #leastMs = 0;
   #mostMs = Number.POSITIVE_INFINITY;
 
-  /** A session without an ID leaves this list if its server shows that it does not exist. */
+  /**
+   * A leader can count an expiry before its client learns of it, so a session is listed as soon as it has no connection.
+   * It leaves the list if it reconnects or is closed, or if its server shows that it does not exist.
+   */
   get expired(): readonly ExpiredSession[] {
     return this.#expired;
+  }
+
+  /** The sessions that would be left to expire if this process ended now. */
+  get unclosed(): ReadonlySet<bigint> {
+    return this.#unclosed;
+  }
+
+  /** Takes the sessions that an earlier run has left to expire. */
+  continueWith(left: readonly bigint[]): void {
+    for (const id of left) {
+      this.#keep(id);
+      this.#noteLost(id);
+    }
+  }
+
+  /** Call once the lost sessions are on record, and a leader is running down their timeouts. */
+  settleLost(): void {
+    for (const { id } of this.#expired) if (id !== null && this.#unclosed.delete(id)) this.onUnclosed();
   }
 
   /** @param id an unsigned session id */
@@ -70,10 +99,14 @@ export class OwnSessions {
   follower(askedMs: number): (state: ClientState) => void {
     let id: bigint | null = null;
     return (state) => {
-      if (state.name === 'expired' && id !== null) this.#noteExpired(id);
+      if (id !== null && (state.name === 'disconnected' || state.name === 'expired')) this.#noteLost(id);
+      if (id !== null && state.name === 'closed' && !this.#abandoned.has(id)) this.#noteClosed(id);
+      if (state.name === 'expired' || state.name === 'closed') id = null;
       if (!('sessionId' in state)) return;
       id = BigInt(state.sessionId);
       this.#keep(id);
+      this.#unlist(this.#losses.get(id));
+      this.#losses.delete(id);
       const { timeoutMs } = state;
       if (timeoutMs > askedMs) this.#leastMs = markedBelow(timeoutMs + 999);
       else if (timeoutMs < askedMs && timeoutMs > 2_000) this.#mostMs = markedBelow(timeoutMs);
@@ -98,15 +131,27 @@ export class OwnSessions {
     const untilMs = performance.now() + CLOSING_MS;
     const isCrowded = this.#closing.size >= AT_ONCE_MAX;
     let outcome = 'failed';
+    const unanswered = { id: null, atMs: this.wallMs() };
     let presumed: ExpiredSession | undefined;
+    let id: bigint | null = null;
+    const readId = (): bigint | null => {
+      if (id !== null || session.sessionId === null) return id;
+      const granted = BigInt(session.sessionId);
+      this.#abandoned.add(granted);
+      this.#keep(granted);
+      this.#unlist(presumed);
+      this.#noteLost(granted);
+      return granted;
+    };
+    id = readId();
     const timer = setTimeout(() => {
-      if (session.sessionId === null) presumed = this.#noteExpired(null);
+      if (session.sessionId === null) presumed = this.#list(unanswered);
     }, PRESUMED_LOST_MS).unref();
     for (let index = 0; outcome === 'failed'; index++) {
       const server = servers[index % servers.length] as Endpoint;
       const limitMs = session.sessionId === null && !isCrowded ? HANDSHAKE_MS : ATTEMPT_MS;
       outcome = await this.#attempt(session, server, limitMs);
-      if (session.sessionId !== null) this.#keep(BigInt(session.sessionId));
+      id = readId();
       if (outcome !== 'failed' || (index + 1) % servers.length > 0) continue;
       if (isCrowded || this.#stopping.signal.aborted || performance.now() > untilMs) break;
       await delay(ROUND_MS, undefined, { ref: false, signal: this.#stopping.signal }).catch(
@@ -114,10 +159,10 @@ export class OwnSessions {
       );
     }
     clearTimeout(timer);
-    const id = session.sessionId === null ? null : BigInt(session.sessionId);
-    if (presumed !== undefined && outcome !== 'closed' && id === null) return;
-    this.#expired = this.#expired.filter((each) => each !== presumed);
-    if (outcome !== 'closed') this.#noteExpired(id);
+    if (id !== null) this.#abandoned.delete(id);
+    if (id !== null && outcome === 'closed') this.#noteClosed(id);
+    else if (outcome === 'closed') this.#unlist(presumed);
+    else if (id === null) this.#list(unanswered);
   }
 
   async #attempt(session: AbandonedSession, server: Endpoint, limitMs: number): Promise<string> {
@@ -131,13 +176,32 @@ export class OwnSessions {
   #keep(id: bigint): void {
     this.#opened.add(id);
     const [oldest] = this.#opened;
-    if (this.#opened.size > REMEMBERED_MAX && oldest !== undefined) this.#opened.delete(oldest);
+    if (this.#opened.size > REMEMBERED_MAX && oldest !== undefined) {
+      this.#opened.delete(oldest);
+      this.#losses.delete(oldest);
+    }
+    if (this.#unclosed.has(id)) return;
+    this.#unclosed.add(id);
+    this.onUnclosed();
   }
 
-  #noteExpired(id: bigint | null): ExpiredSession {
-    const lost = { id, atMs: Date.now() };
-    this.#expired = [...this.#expired.slice(1 - REMEMBERED_MAX), lost];
+  #noteLost(id: bigint): void {
+    const lost = this.#losses.get(id) ?? { id, atMs: this.wallMs() };
+    this.#losses.set(id, this.#list(lost));
+  }
+
+  #noteClosed(id: bigint): void {
+    this.#unlist(this.#losses.get(id));
+    if (this.#unclosed.delete(id)) this.onUnclosed();
+  }
+
+  #list(lost: ExpiredSession): ExpiredSession {
+    if (!this.#expired.includes(lost)) this.#expired = [...this.#expired.slice(1 - REMEMBERED_MAX), lost];
     return lost;
+  }
+
+  #unlist(lost: ExpiredSession | undefined): void {
+    if (lost !== undefined) this.#expired = this.#expired.filter((each) => each !== lost);
   }
 }
 

@@ -6,6 +6,7 @@ import type { StreamHub } from '../../stream/hub.ts';
 import { MASKS_NOTHING, type MaskPredicate } from '../../tree/masked-tree.ts';
 import { preferReplica } from '../../tree/replica-tree.ts';
 import { EnsembleClients } from '../connection/ensemble-clients.ts';
+import { storeOwnSessions } from '../connection/own-sessions-file.ts';
 import type { LiveSource } from '../source.ts';
 import { FailoverLog } from './past/failover-log.ts';
 import { UnobservedLog } from './past/unobserved-log.ts';
@@ -52,6 +53,7 @@ export async function watchEnsemble(
   const directory = watched.quorumObserver?.directory ?? null;
   const failovers = await FailoverLog.open(directory, wallMs);
   const unobserved = await UnobservedLog.open(directory);
+  const stopStoringSessions = await storeOwnSessions(clients.own.sessions, directory);
   const proven = await openProvenMembers(watched, clients);
   const earlier = failovers.restore(logged);
   const viewModel = new EnsembleViewModel(watched, wallMs(), earlier, unobserved.earlier);
@@ -165,6 +167,7 @@ export async function watchEnsemble(
       nudge.stop();
       await Promise.all([observer.close(), tree.stop(), quorumObserver.close(), failovers.close()]);
       await Promise.all([clients.own.sessions.stop(), unobserved.close(wallMs()), proven.close()]);
+      await stopStoringSessions();
       endFeed?.();
     },
   };

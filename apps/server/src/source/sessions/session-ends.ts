@@ -2,7 +2,14 @@ import { randomUUID } from 'node:crypto';
 import { hostOf } from '@vivarium/contract';
 import { hex64, OpCode } from '@vivarium/jute';
 import { parseMntr, readNumber, type TxnListener } from '@vivarium/observe';
-import { isNearExpiry, SessionFold, type SessionRecords, SLOW_REPLY_MS } from '@vivarium/timeline';
+import {
+  isNearExpiry,
+  MINUTE_MS,
+  type RestoredSighting,
+  SessionFold,
+  type SessionRecords,
+  SLOW_REPLY_MS,
+} from '@vivarium/timeline';
 import { putNewest } from '../../base/put-newest.ts';
 import { type ExpiredSession, isOwnTimeout } from '../connection/own-sessions.ts';
 import type { MemberReplies, MemberReply } from '../four-letter/ask-members.ts';
@@ -19,6 +26,10 @@ const NOBODY_ASKED = 0;
 const SESSIONS_MAX = 100_000;
 /** A recipe notices the loss of a znode within this time, ms. */
 const LOSS_NOTICED_MS = 60_000;
+/** After a longer stop, the time of an end would be too vague to list, ms. */
+const CONTINUED_MS = 15 * MINUTE_MS;
+/** Limits the size of the line that passes the listed owners to the next run. */
+const CONTINUED_MAX = 2_000;
 
 export type End = 'expired' | 'closed';
 
@@ -28,6 +39,12 @@ interface SilentSession {
   readonly expiresMs: number;
 }
 
+/** An owner of ephemeral znodes that the last `dump` of a run has listed. */
+export interface ListedOwner extends RestoredSighting {
+  readonly session: string;
+  readonly paths: readonly string[];
+}
+
 export interface SessionEndStore {
   readonly stored: SessionRecords;
   readonly storedOwners: readonly OwnedZnodes[];
@@ -35,6 +52,9 @@ export interface SessionEndStore {
   readonly sinceMs: number | null;
   add(changed: SessionRecords): void;
   addOwners(owned: readonly OwnedZnodes[]): void;
+  addListed(owners: readonly ListedOwner[]): void;
+  /** Returns the owners that the earlier run has added, once. */
+  takeListed(): readonly ListedOwner[];
 }
 
 /** Feeds the fold of session ends with what other features read, and stores its records. It sends nothing itself. */
@@ -56,6 +76,10 @@ export class SessionEnds {
   readonly #countedAnswers = new WeakSet<object>();
   /** The ID of the record of each session that this process has lost. */
   readonly #recordedLosses = new Map<ExpiredSession, string>();
+  /** The sessions that earlier runs have lost. */
+  readonly #lostEarlier: ReadonlySet<bigint>;
+  /** Since when no server has been known to commit; null while one does. */
+  #blockedSinceMs: number | null;
   #records: SessionRecords;
 
   constructor(sources: LiveSource, store: SessionEndStore, wallMs: () => number) {
@@ -68,6 +92,9 @@ export class SessionEnds {
     const { stored } = store;
     this.#fold = new SessionFold({ idPrefix, stored, isOwn });
     this.#owners.add(stored.ends, store.storedOwners);
+    this.#lostEarlier = new Set(stored.ends.flatMap(({ lostId }) => (lostId ? BigInt(lostId) : [])));
+    this.#blockedSinceMs = wallMs();
+    this.#continueListed();
     this.#sinceMs = store.sinceMs ?? wallMs();
     this.#records = this.#fold.records;
     sources.transactions.listen({ before: (txn) => this.#onTxn(txn), after() {} });
@@ -102,15 +129,39 @@ export class SessionEnds {
     return this.#counters.hasReadings || this.#sources.transactions.replica() !== null;
   }
 
-  /** Call about once a second, and before the store closes. */
+  /** Whether a server committed at the last step, so that the timeouts of lost sessions are running. */
+  get isExpiring(): boolean {
+    return this.#blockedSinceMs === null;
+  }
+
+  /** Call about once a second. */
   step(): void {
     const nowMs = this.#nowMs();
+    this.#readOutage(nowMs);
     this.#readExpiryTotals(nowMs);
     const changed = this.#fold.step(nowMs);
     this.#recordOwners(changed);
     if (changed.ends.length + changed.expiries.length === 0) return;
     this.#records = this.#fold.records;
     this.#store.add(changed);
+  }
+
+  /** Call before the store closes. The next run's first `dump` then shows which of the listed owners have ended since. */
+  close(): void {
+    this.step();
+    const owners = [...this.#dumped].flatMap(([session, all]): ListedOwner[] => {
+      const {
+        dumped,
+        seenMs = 0,
+        host = null,
+        timeoutMs = null,
+        ephemerals = null,
+      } = this.#fold.listed.get(session) ?? {};
+      if (!dumped || all.length === 0 || this.#isOwn(session)) return [];
+      const paths = all.slice(0, PATHS_MAX);
+      return [{ session: hex64(session), host, timeoutMs, ephemerals, seenMs, dumped, paths }];
+    });
+    this.#store.addListed(owners.slice(-CONTINUED_MAX));
   }
 
   /** Takes the sessions that the members' logs name as expired. */
@@ -120,7 +171,7 @@ export class SessionEnds {
 
   /**
    * Takes the sessions that this process has lost, so that later runs can also take them out of a leader's count. One
-   * without an ID that has left the list never existed, and must not hide the expiry of another program's session.
+   * that has left the list has not expired, and must not hide the expiry of another program's session.
    */
   readLost(sessions: readonly ExpiredSession[]): void {
     for (const lost of sessions.filter((each) => !this.#recordedLosses.has(each))) {
@@ -131,7 +182,7 @@ export class SessionEnds {
     for (const [lost, recordId] of this.#recordedLosses) {
       if (listed.has(lost)) continue;
       this.#recordedLosses.delete(lost);
-      if (lost.id === null) this.#fold.withdrawLost(recordId);
+      this.#fold.withdrawLost(recordId);
     }
   }
 
@@ -177,6 +228,24 @@ export class SessionEnds {
     this.#owned.clear();
   }
 
+  #readOutage(nowMs: number): void {
+    if (!isWritable(this.#sources.status.viewModel.current)) this.#blockedSinceMs ??= nowMs;
+    else if (this.#blockedSinceMs !== null) {
+      this.#fold.extendLost(this.#blockedSinceMs, nowMs);
+      this.#blockedSinceMs = null;
+    }
+  }
+
+  #continueListed(): void {
+    const nowMs = this.#wallMs();
+    const owners = this.#store
+      .takeListed()
+      .filter(({ seenMs }) => seenMs <= nowMs && nowMs - seenMs < CONTINUED_MS);
+    for (const { session, paths: _paths, ...sighting } of owners)
+      this.#fold.listed.restore(BigInt(session), sighting);
+    this.#dumped = new Map(owners.map(({ session, paths }) => [BigInt(session), [...paths]]));
+  }
+
   /** Everything that is kept has been moved to the clock that this reads. */
   #nowMs(): number {
     this.#sources.status.checkClock();
@@ -197,7 +266,11 @@ export class SessionEnds {
 
   #isOwn(session: bigint): boolean {
     const { writer, status } = this.#sources;
-    return writer.clients.hasOpened(session) || status.ownSessions().includes(session);
+    return (
+      writer.clients.hasOpened(session) ||
+      this.#lostEarlier.has(session) ||
+      status.ownSessions().includes(session)
+    );
   }
 
   #open(session: bigint, host: string | null, timeoutMs: number): void {

@@ -149,7 +149,7 @@ export async function watch(
       dumps: async () => ends.answer('dump', answers.dump),
       fourLetter: { askAll, isBlocked: () => true, probeWhitelist: () => undefined, lineFor: () => 'cons' },
     },
-    writer: { clients: { hasOpened: () => false, own: { sessions: { expired } } } },
+    writer: { clients: { hasOpened: () => false, own: { sessions: { expired, settleLost: () => {} } } } },
     transactions: { maxBufferBytes: null, listen },
   };
   const deps = {

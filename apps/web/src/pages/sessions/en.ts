@@ -73,7 +73,7 @@ export const en = {
   'hosts.near': 'near the limit',
   'ended.title': 'Sessions ended today',
   'ended.time': 'Time',
-  'ended.since': ({ time }) => `since ${time}`,
+  'ended.since': ({ n, time }) => `at least ${n} since ${time}`,
   'ended.closed': 'closed',
   'ended.expired': 'expired',
   'ended.unknown': 'closed or expired',

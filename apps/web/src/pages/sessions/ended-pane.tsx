@@ -20,9 +20,11 @@ export interface EndedPaneProps {
 /** Lists the sessions that ended today, the latest first. */
 export function EndedPane({ today, sinceMs, isTruncated }: EndedPaneProps) {
   const t = useSessionTexts();
-  const since = sinceMs === null ? null : t('ended.since', { time: formatTime(sinceMs) });
+  const n = today.length;
+  const caption =
+    sinceMs === null ? t('ended.count', { n }) : t('ended.since', { n, time: formatTime(sinceMs) });
   return (
-    <Pane title={t('ended.title')} caption={since ?? t('ended.count', { n: today.length })}>
+    <Pane title={t('ended.title')} caption={caption}>
       <Table
         label={t('ended.title')}
         rows={today}

@@ -65,7 +65,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'hosts.near': '接近上限',
   'ended.title': '今天结束的会话',
   'ended.time': '时间',
-  'ended.since': ({ time }) => `自 ${time} 起`,
+  'ended.since': ({ n, time }) => `自 ${time} 起至少 ${n} 个`,
   'ended.closed': '已关闭',
   'ended.expired': '已过期',
   'ended.unknown': '已关闭或已过期',

@@ -121,7 +121,11 @@ export function causeSentence(summary: FailoverSummary, nameOf: NameOf, t: Trans
   const cause = faultText(summary, nameOf, t);
   const wasInterrupted = summary.suspendedMs !== undefined && summary.cause.kind !== 'suspended';
   const began = wasInterrupted ? t('cause.meanwhile', { began: cause, took }) : cause;
-  if (summary.toLeader === null || summary.cause.kind === 'silent') return began;
+  if (
+    summary.toLeader === null ||
+    (summary.cause.kind === 'silent' && !(wasInterrupted && isElection(summary)))
+  )
+    return began;
   if (hasLostQuorum(summary)) return t('cause.regained', { began, leader: nameOf(summary.toLeader) });
   if (!isElection(summary)) return hasLeaderStayed(summary) ? t('cause.stalled', { began }) : began;
   const isAlone = summary.cause.absent?.every(({ member }) => member === summary.toLeader) ?? true;

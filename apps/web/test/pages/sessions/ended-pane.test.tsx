@@ -6,7 +6,7 @@ import { Summary } from '../../../src/pages/sessions/summary.tsx';
 import type { ProductSessionRole } from '../../../src/shared/applications/session-roles.ts';
 import { PageBench, settle } from '../../page-bench.tsx';
 
-async function paneText(): Promise<string> {
+async function paneText(sinceMs = 0): Promise<string> {
   const ended: EndedSession = {
     alias: 's-00000001',
     id: null,
@@ -20,7 +20,7 @@ async function paneText(): Promise<string> {
     counts: { all: 1, withAddress: 1 },
     holders: [],
     hosts: [],
-    ended: { sinceMs: 0, sessions: [ended] },
+    ended: { sinceMs, sessions: [ended] },
   } as unknown as Parameters<typeof Summary>[0]['list'];
   const namesake: ProductSessionRole = { text: 'member n1', role: 'member', impact: '' };
   const roles = new Map([['s-00000002', namesake]]);
@@ -40,4 +40,8 @@ it('does not take a member of another group for the return of a client with the 
 
 it('gives the count as a lower bound, because only known owners of ephemeral znodes are listed', async () => {
   expect(await paneText()).toContain('at least 1 session');
+});
+
+it('gives the count as a lower bound if the list began today', async () => {
+  expect(await paneText(Date.now())).toMatch(/at least 1 since \d/);
 });

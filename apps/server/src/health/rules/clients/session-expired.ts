@@ -41,7 +41,7 @@ export const sessionExpired = defineRule({
   check(
     {
       sessionEnds: signs,
-      status: { members, failovers },
+      status: { members },
       sessions: listed,
       processNames: nameOf = () => null,
       serverLogs: logs = null,
@@ -54,14 +54,17 @@ export const sessionExpired = defineRule({
     const logFacts = { status: { members }, serverLogs: logs };
     const late = lateClients(logFacts, context);
     const owners = changingOwners(comebacks, logFacts, context);
-    const { isObserved, expired, unknown, counts, own } = signs;
+    const { isObserved, expired, unknown, counts } = signs;
     const gaps: MissingData[] = isObserved ? [] : [...context.gapsOf(sessions), ...context.gapsOf(mntr)];
     if (!isObserved && gaps.length === 0)
       gaps.push({ code: 'noExpiries', reason: localize((t) => t.silentSession.noExpiries) });
     const isLeak = recentOf(expired, context).length >= LEAKED_MIN;
     const ignored = isLeak ? [] : expired.filter(isLeftBehind);
     const named = expired.filter((end) => end.host !== null && (isLeak || !isLeftBehind(end)));
-    const counted = Math.max(counts.reduce((sum, { count }) => sum + count, 0) - own, expired.length);
+    const counted = Math.max(
+      counts.reduce((sum, { count }) => sum + count, 0),
+      expired.length,
+    );
     // The sessions of one host often fail together, but only some are seen to be silent.
     const unsure = new Set(unknown.map(({ host }) => host));
     const isPartial =
@@ -80,12 +83,8 @@ export const sessionExpired = defineRule({
       (!isObserved || unnamed >= RECURRING.records) && findings.every(({ level }) => level === 'advice');
     if (isUnexplained) findings.push(...owners.findings);
     if (isUnexplained && !isObserved) gaps.push(...owners.gaps);
-    // A Vivarium that stops during an outage cannot close its sessions, so the leader counts them afterward.
-    const watched = past.filter(
-      ({ wasOutAtStart, electionId }) =>
-        !wasOutAtStart &&
-        failovers.every(({ id, suspendedMs }) => id !== electionId || suspendedMs === undefined),
-    );
+    // An outage that began before this run may have stranded the sessions of a Vivarium with another data directory.
+    const watched = past.filter(({ wasOutAtStart }) => !wasOutAtStart);
     if (unnamed > 0 && !(isUnexplained && owners.findings.length > 0))
       findings.push(
         withOutageLevel(

@@ -33,7 +33,7 @@ export const memberPauses = defineRule({
   limit: 8,
   needs: { polls },
   uses: { mntr, stalls, outages, ensemblePast },
-  check({ polls, mntr: answers = [], stalls: stalled, ...incidents }, { limit, gapsOf, waitMs }) {
+  check({ polls, mntr: answers = [], stalls: stalled, ...incidents }, { limit, gapsOf, waitMs, startedMs }) {
     if (polls.length === 0) return { isUnused: true };
     const findings: FindingDraft[] = [];
     const gaps: MissingData[] = [];
@@ -47,7 +47,10 @@ export const memberPauses = defineRule({
       const answer = answers.find((each) => each.member.id === member.id);
       const samples = answer === undefined ? null : summaryMetric(answer.value, PAUSES, 'count');
       const late = stallsIn(recent);
-      const waitedMs = longestWait(recent);
+      const freeze = freezeOf(incidents, member, recent[0]?.atMs ?? 0, recent.at(-1)?.atMs ?? 0);
+      // The polls before a member's first answer count only if an earlier run saw it freeze.
+      const wasFrozen = freeze !== undefined && freeze.period.fromMs < startedMs;
+      const waitedMs = Math.max(longestWait(recent), ...(wasFrozen ? late : []));
       isMonitored &&= (samples ?? 0) > 0;
       if (answer !== undefined && samples !== null && samples > 0) {
         const pauses = pausesOf(answer);
@@ -65,7 +68,6 @@ export const memberPauses = defineRule({
           });
       } else if (late.length > 1 || (late.length === 1 && waitedMs >= STALL_MS && !isLink)) {
         const texts = localize((t) => t.memberPauses.late(name, late.length, Math.max(...late)));
-        const freeze = freezeOf(incidents, member, recent[0]?.atMs ?? 0, recent.at(-1)?.atMs ?? 0);
         // This finding sends the alert for the member's slow requests too, so it must name the failover.
         const measurement = stallOf(stalled, member, 'request');
         const finding =

@@ -25,6 +25,7 @@ import type { KnownClient } from '../../../features/applications/tracker/known-c
 import type { EnsembleAt } from '../../../source/ensemble/past/ensemble-at.ts';
 import { currentSpans } from '../../../source/ensemble/past/outage-period.ts';
 import type { OwnedZnodes } from '../../../source/sessions/ended-owners.ts';
+import type { ListedOwner } from '../../../source/sessions/session-ends.ts';
 import { JsonLines } from '../../../storage/files/json-lines.ts';
 import { upgradeEvent } from '../../../storage/upgrade/events.ts';
 import { upgradeOutages } from '../../../storage/upgrade/outages.ts';
@@ -122,6 +123,8 @@ export type LoggedFacts =
       readonly own?: true;
     }
   | ({ readonly kind: 'ownedZnodes' } & OwnedZnodes)
+  /** The owners of ephemeral znodes when a run stopped. The next run follows it with an empty list. */
+  | { readonly kind: 'listedOwners'; readonly owners: readonly ListedOwner[] }
   /** A revision of a record of sessions that ended together. */
   | ({ readonly kind: 'sessionEnd' } & SessionEnd)
   | ({ readonly kind: 'expiries' } & ExpiryCount)
@@ -171,7 +174,7 @@ export class EventLog {
 
   static async open(directory: string, wallMs: () => number): Promise<EventLog> {
     const file = new JsonLines(join(directory, 'events.jsonl'), {
-      version: 2,
+      version: 3,
       schema,
       migrate: upgradeEvent,
       isRetried: true,
@@ -339,6 +342,7 @@ function withinLimits(events: readonly LoggedEvent[]): LoggedEvent[] {
   const newest = events.toReversed().filter((event) => {
     if (event.kind === 'outage' && outages.get(event.outage?.id) !== event.outage) return false;
     if ((event.kind === 'highlight' && !unfolded.has(event)) || MARKS.includes(event.kind)) return false;
+    if (event.kind === 'listedOwners') return false;
     if (event.kind === 'coverage' && !spans.has(event)) return false;
     if (event.kind === 'sessionEnd' && !currentEnds.has(event)) return false;
     const share = unfolded.has(event) ? 'recipes' : shareOf(event);

@@ -24,6 +24,14 @@ export function sessionEndStore(log: Pick<EventLog, 'events' | 'add'>): SessionE
     addOwners(owned) {
       for (const each of owned) log.add({ kind: 'ownedZnodes', ...each }, each.atMs);
     },
+    addListed(owners) {
+      if (owners.length > 0) log.add({ kind: 'listedOwners', owners });
+    },
+    takeListed() {
+      const { owners = [] } = log.events.findLast((event) => event.kind === 'listedOwners') ?? {};
+      if (owners.length > 0) log.add({ kind: 'listedOwners', owners: [] });
+      return owners;
+    },
     add({ ends, expiries }) {
       for (const end of ends) {
         // The transaction index already has these, and short commands close thousands a day.

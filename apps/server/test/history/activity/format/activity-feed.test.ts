@@ -417,6 +417,9 @@ it('counts all sessions of a mass end in one row, beside the count of the leader
   const sessions = ids.map((id) => `0x${id.toString(16)}`);
   log.add(endLine(sessions, 'unknown', START_MS, START_MS + 15_000));
   log.add({ kind: 'expiries', id: 'a', fromMs: START_MS, atMs: START_MS + 24_000, count: 2_000 });
+  // Until the next poll, the count may be about sessions that ended later.
+  expect((await feed()).entries.map(({ kind }) => kind)).toContain('expiries');
+  log.add({ kind: 'coverage', sinceMs: START_MS, atMs: START_MS + 30_000, longestTimeoutMs: null });
   const { entries, counts } = await feed();
   expect(entries.filter(({ kind }) => kind === 'sessionEnd')).toMatchObject([
     { how: 'unknown', count: 2_000, leaderCount: 2_000, host: '10.2.0.9', atMs: START_MS + 10_000 },
@@ -515,6 +518,8 @@ describe('waves of session ends without the tap', () => {
     log.add(counted(5, 15, 1));
     expect((await feed()).entries).toMatchObject([{ kind: 'expiries', count: 1 }]);
     log.add({ ...polled([], 20, 20), isOwn: true, lostId: null, count: 1, clients: [] } as LoggedFacts);
+    expect((await feed()).entries).toMatchObject([{ kind: 'expiries', count: 1 }]);
+    log.add({ ...polled([], 3, 3), isOwn: true, lostId: null, count: 1, clients: [] } as LoggedFacts);
     expect((await feed()).entries).toEqual([]);
   });
 

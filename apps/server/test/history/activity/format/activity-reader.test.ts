@@ -314,7 +314,7 @@ describe('the log of events', () => {
     await first.log.close();
     await appendFile(
       join(directory, 'events.jsonl'),
-      `{"v":3,"atMs":${DAY_MS},"kind":"notice"}\n{"v":1,"atMs":`,
+      `{"v":4,"atMs":${DAY_MS},"kind":"notice"}\n{"v":1,"atMs":`,
     );
     const second = await opened();
     second.log.add({ kind: 'notice', facts: { what: 'clockSetBack', byMs: 9_000 } }, 2 * DAY_MS);

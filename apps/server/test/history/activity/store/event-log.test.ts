@@ -7,7 +7,7 @@ import { disk } from '../../../writes/plans/failing-disk.ts';
 
 it('drops the oldest addresses at its size limit, but neither other events nor newer lines', async () => {
   const { dir } = await storedFolder();
-  const newer = '{"v":3,"kind":"client"}\n';
+  const newer = '{"v":4,"kind":"client"}\n';
   await writeFile(join(dir, 'events.jsonl'), newer);
   const log = await EventLog.open(dir, () => 0);
   log.add({ kind: 'zxid', zxid: 1 });
@@ -16,7 +16,7 @@ it('drops the oldest addresses at its size limit, but neither other events nor n
   await log.close();
   expect(log.events).toMatchObject([{ zxid: 1 }, { session: '12' }, { session: '13' }]);
   const text = await readFile(join(dir, 'events.jsonl'), 'utf8');
-  expect(text.split('\n', 2)).toEqual([newer.trim(), '{"v":2,"atMs":0,"kind":"zxid","zxid":1}']);
+  expect(text.split('\n', 2)).toEqual([newer.trim(), '{"v":3,"atMs":0,"kind":"zxid","zxid":1}']);
 });
 
 it('holds old events as objects only while they are being read', async () => {

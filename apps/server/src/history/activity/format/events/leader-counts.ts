@@ -2,22 +2,14 @@
 // at that time. If it may belong to several rows, or to none, it gets a row of its own.
 
 import type { ExpiriesEntry } from '@vivarium/contract';
-import {
-  ENDED_TOGETHER_MS,
-  type ExpiryCount,
-  MINUTE_MS,
-  mayHaveExpired,
-  type SessionEnd,
-  type SessionRecords,
-  SLOW_REPLY_MS,
-} from '@vivarium/timeline';
+import { ENDED_TOGETHER_MS, type ExpiryCount, mayHaveExpired, SLOW_REPLY_MS } from '@vivarium/timeline';
 import { chainsOf } from './chains.ts';
 import type { Removal } from './removals.ts';
 
 /** A count belongs to a row if the other sessions that ended at that time make up less than this share of it. */
 const OTHERS_SHARE = 0.1;
-/** The leader can count a session that Vivarium has lost up to a timeout earlier or later, ms. */
-const LOST_MS = 2 * MINUTE_MS;
+/** A count that lies within this time of a row's sessions is "around that time", ms. */
+const AROUND_MS = 7_000;
 
 type Row = readonly Removal[];
 
@@ -41,30 +33,40 @@ export interface LeaderCounts {
 
 const sum = (counts: readonly number[]): number => counts.reduce((all, each) => all + each, 0);
 
-/** @param unlisted the removals that are in none of the `rows` */
+/**
+ * @param unlisted the removals that are in none of the `rows`
+ * @param expiries the leader's counts without Vivarium's own sessions
+ * @param readUntilMs until when polling has shown the ends of sessions
+ */
 export function assignLeaderCounts(
   rows: readonly Row[],
   unlisted: Row,
-  { ends, expiries }: SessionRecords,
+  expiries: readonly ExpiryCount[],
+  readUntilMs: number | null,
 ): LeaderCounts {
   const byRow = new Map<Row, number>();
   const exceeded = new Set<Row>();
   if (expiries.length === 0) return { byRow, exceeded, entries: [] };
   const bursts = [...rows.flatMap((row) => burstsOf(row, row)), ...burstsOf(unlisted, null)];
-  const own = ends.filter(({ isOwn }) => isOwn);
   const unassigned: (ExpiryCount & { readonly firstAtMs: number })[] = [];
   for (const counted of expiries) {
     const around = bursts
       .filter(({ fromMs, atMs }) => atMs >= counted.fromMs && fromMs <= counted.atMs + SLOW_REPLY_MS)
       .sort((a, b) => b.size - a.size);
-    const unexplained = counted.count - ownExpiries(own, counted);
+    const { count } = counted;
     const row = around[0]?.row;
     const sizeOf = (listed: readonly Burst[]): number => sum(listed.map(({ size }) => size));
-    if (unexplained <= 0) continue;
-    if (unexplained > sizeOf(around)) for (const each of around) if (each.row) exceeded.add(each.row);
+    if (count > sizeOf(around)) for (const each of around) if (each.row) exceeded.add(each.row);
     const others = sizeOf(around.filter((each) => each.row !== row));
-    if (row && others < OTHERS_SHARE * unexplained) byRow.set(row, (byRow.get(row) ?? 0) + counted.count);
-    else if (unexplained > sum(around.map(({ expired }) => expired)))
+    const own = around.filter((each) => each.row === row);
+    const isClose = own.some(
+      ({ fromMs, atMs }) => counted.fromMs >= fromMs - AROUND_MS && counted.atMs <= atMs + AROUND_MS,
+    );
+    // A count spans many seconds, in which sessions may have expired that no poll has shown.
+    const isAccounted = count <= sizeOf(own) && readUntilMs !== null && readUntilMs >= counted.atMs;
+    if (row && others < OTHERS_SHARE * count && (isClose || isAccounted))
+      byRow.set(row, (byRow.get(row) ?? 0) + count);
+    else if (count > sum(around.map(({ expired }) => expired)))
       unassigned.push({ ...counted, firstAtMs: counted.fromMs });
   }
   const entries = chainsOf(
@@ -95,15 +97,4 @@ function burstsOf(removals: Row, row: Row | null): Burst[] {
     size: chain.length,
     expired: chain.filter(({ how }) => how === 'expired').length,
   }));
-}
-
-/** Returns how many of Vivarium's own sessions a count may include. A lost session can have two records. */
-function ownExpiries(own: readonly SessionEnd[], { fromMs, atMs }: ExpiryCount): number {
-  const lost = own.filter(
-    (end) => end.lostId !== undefined && end.atMs >= fromMs - LOST_MS && end.atMs <= atMs + LOST_MS,
-  );
-  const listed = own.filter(
-    (end) => end.lostId === undefined && mayHaveExpired(end) && end.atMs >= fromMs && end.fromMs <= atMs,
-  );
-  return Math.max(lost.length, sum(listed.map(({ count }) => count)));
 }

@@ -5,6 +5,7 @@ import {
   type ActivityPage,
   type ActivityQuery,
 } from '@vivarium/contract';
+import { clientExpiries } from '@vivarium/timeline';
 import type { UnwatchedPeriod } from '../../record/watch-changes.ts';
 import type { ActionScope, PersonAction } from '../../store/person-actions.ts';
 import { sessionRecordsIn } from '../../store/session-end-store.ts';
@@ -161,14 +162,15 @@ function rowsOf(
   };
   const records = sessionRecordsIn(sources.log.events);
   // The tap has each expiry itself.
-  const expiries = records.expiries.filter(
+  const expiries = clientExpiries(records.expiries, records.ends).filter(
     (each) => each.atMs >= fromMs && each.fromMs <= toMs && (tapped === null || each.atMs <= untappedMs),
   );
   const endRows = ends.rows.map(({ removals }) => removals);
+  const readUntilMs = coverageOf(sources).at(-1)?.atMs ?? null;
   const evidence = {
-    leaderCounts: assignLeaderCounts(endRows, ends.unlisted, { ...records, expiries }),
+    leaderCounts: assignLeaderCounts(endRows, ends.unlisted, expiries, readUntilMs),
     unowned: watched.lines.filter(({ owner, op, deleted }) => !owner && (op === 'delete' || deleted)),
-    readUntilMs: coverageOf(sources).at(-1)?.atMs ?? null,
+    readUntilMs,
   };
   const roleOf = (session: bigint) => sources.clients.view(session).role?.role ?? null;
   return [
