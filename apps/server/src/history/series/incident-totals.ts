@@ -4,6 +4,7 @@
 
 import type { MissedElection } from '@vivarium/contract';
 import {
+  clientExpiries,
   type EnsembleView,
   hasQuorum,
   isElection,
@@ -11,7 +12,6 @@ import {
   type Outage,
   type SessionRecords,
 } from '@vivarium/timeline';
-import { countOwnExpiries } from '../../source/sessions/expiry-tally.ts';
 
 /** Expiries are counted after this time, in which they can turn out to be Vivarium's own or never committed, ms. */
 const EXPIRY_DELAY_MS = 30_000;
@@ -113,12 +113,9 @@ export class IncidentTotals {
 /** Returns the number of other programs' sessions that expired in a period. */
 function countExpiries(records: SessionRecords, fromMs: number, untilMs: number): number {
   const isInside = ({ atMs }: { readonly atMs: number }): boolean => atMs >= fromMs && atMs < untilMs;
-  const expiries = records.expiries.filter(isInside);
-  // The record of an own session can be dated after the leader's count.
-  const ends = records.ends.filter(({ atMs }) => atMs >= fromMs && atMs < untilMs + EXPIRY_DELAY_MS);
-  const lost = ends.filter(({ lostId }) => lostId !== undefined);
-  const named = ends.filter((end) => end.how === 'expired' && !end.isOwn && isInside(end));
-  return Math.max(sumOf(expiries) - countOwnExpiries({ ends, expiries }, lost), sumOf(named));
+  const expiries = clientExpiries(records.expiries, records.ends).filter(isInside);
+  const named = records.ends.filter((end) => end.how === 'expired' && !end.isOwn && isInside(end));
+  return Math.max(sumOf(expiries), sumOf(named));
 }
 
 function sumOf(records: readonly { readonly count: number }[]): number {
