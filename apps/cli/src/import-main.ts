@@ -1,9 +1,7 @@
-import { importCommand } from './commands/import/import.ts';
-import { ignoreStderrErrors, runCommand } from './run-command.ts';
-import { IMPORT_HELP } from './transfer/transfer-help.ts';
+import { IMPORT } from './commands/import/command.ts';
+import { run } from './commands/import/import.ts';
+import { runCommand } from './run-command.ts';
 
-/** Runs `vivarium import …`. The launcher loads this module instead of `main.ts`, because it is packed by itself. */
-export function runCommandLine([, ...args]: readonly string[]): Promise<number> {
-  ignoreStderrErrors();
-  return runCommand('import', { help: IMPORT_HELP, run: importCommand }, args);
-}
+/** The launcher loads this module instead of `main.ts`, because it is packed by itself. */
+export const runCommandLine = ([, ...args]: readonly string[]): Promise<number> =>
+  runCommand('import', { ...IMPORT, load: async () => ({ run }) }, args);

@@ -1,2 +1,1 @@
-export { parseUpArguments } from './commands/up/up-flags.ts';
 export { runCommandLine } from './main.ts';

@@ -1,27 +1,27 @@
 import { VIVARIUM_VERSION } from '@vivarium/host';
 import { COMMANDS } from './commands.ts';
-import { ignoreStderrErrors, isHelp, runCommand } from './run-command.ts';
+import { isHelp, openTerminal, runCommand } from './run-command.ts';
 
 /**
  * Runs one command.
  * @returns the exit code: 0 done, 1 failed with a printed reason, 2 invalid arguments
  */
 export async function runCommandLine(args: readonly string[]): Promise<number> {
-  ignoreStderrErrors();
+  const terminal = openTerminal();
   const [name, ...rest] = args;
   if (name === undefined || name === 'help' || isHelp(name)) {
-    process.stdout.write(help());
+    terminal.write(help());
     return name === undefined ? 2 : 0;
   }
   if (name === '--version' || name === '-v') {
-    process.stdout.write(`vivarium ${VIVARIUM_VERSION}\n`);
+    terminal.write(`vivarium ${VIVARIUM_VERSION}\n`);
     return 0;
   }
   if (!Object.hasOwn(COMMANDS, name)) {
-    process.stderr.write(`vivarium: unknown command "${name}"; run "vivarium --help" for a list\n`);
+    terminal.notify(`vivarium: unknown command "${name}"; run "vivarium --help" for a list`);
     return 2;
   }
-  return runCommand(name, COMMANDS[name]!, rest);
+  return runCommand(name, COMMANDS[name]!, rest, terminal);
 }
 
 function help(): string {

@@ -1,45 +1,58 @@
 import { withoutPasswords } from '@vivarium/config';
 import { operatorMessage } from '@vivarium/host';
+import { type Command, helpOf, type Input } from './flags/command.ts';
+import { parseFlags } from './flags/flag.ts';
+import { consumedByNpm } from './flags/npm-options.ts';
 import { UsageError } from './flags/usage-error.ts';
+import { Terminal } from './terminal/terminal.ts';
 
-/** A command of `vivarium`. */
-export interface CliCommand {
-  /** Summary in the list that `vivarium --help` prints. */
-  readonly summary: string;
-  /** Printed by `vivarium NAME --help`. Begins with "Usage: ". */
-  readonly help: string;
-  /** @returns the exit code */
-  readonly run: (args: readonly string[]) => Promise<number>;
-}
+/** The exit code "unknown" of monitoring plug-ins. */
+const COULD_NOT_CHECK = 3;
 
 export const isHelp = (word: string): boolean => word === '--help' || word === '-h';
 
-/** Drops log lines that cannot be written, as on a full disk or to a closed pipe. Later lines are tried again. */
-export function ignoreStderrErrors(): void {
+/** Returns the process's terminal. It drops messages that cannot be written, as on a full disk or to a closed pipe. */
+export function openTerminal(): Terminal {
   process.stderr.on('error', () => undefined);
+  return new Terminal(process);
 }
 
 /** Runs a command or prints its help, and returns the exit code. */
 export async function runCommand(
   name: string,
-  command: Omit<CliCommand, 'summary'>,
+  command: Command,
   args: readonly string[],
+  terminal = openTerminal(),
 ): Promise<number> {
   // For `vivarium cli`, only the first argument can ask for help: a later "--help" may be data of a zkCli.sh command.
   if ((name === 'cli' ? args.slice(0, 1) : args).some(isHelp)) {
-    process.stdout.write(`${command.help.trimEnd()}\n`);
+    terminal.write(`${helpOf(command)}\n`);
     return 0;
   }
   try {
-    return await command.run(args);
+    const input = inputOf(command, args, terminal);
+    return await (await command.load()).run(input as never, terminal);
   } catch (error) {
-    if (error instanceof UsageError) {
-      process.stderr.write(`vivarium ${name}: ${withoutPasswords(error.message)}\n`);
-      return 2;
-    }
-    const message = operatorMessage(error);
-    if (message === null) throw error;
-    process.stderr.write(`vivarium ${name}: ${withoutPasswords(message)}\n`);
-    return 1;
+    const isCheck = command.isCheck?.(args) === true;
+    const isUsage = error instanceof UsageError;
+    let message = isUsage ? error.message : operatorMessage(error);
+    if (terminal.isInterrupted && (isCheck || (error as Error).name === 'AbortError'))
+      message = command.interrupted ?? 'interrupted';
+    if (message === null && !isCheck) throw error;
+    terminal.showProgress(null);
+    terminal.streams.stderr.write(
+      `vivarium ${name}: ${withoutPasswords(message ?? `${(error as Error).stack}`)}\n`,
+    );
+    if (isCheck) return COULD_NOT_CHECK;
+    return isUsage ? 2 : 1;
+  } finally {
+    terminal.showProgress(null);
   }
+}
+
+function inputOf({ flags = {}, syntax }: Command, args: readonly string[], { streams }: Terminal): Input {
+  if (syntax === 'apache') return { flags: {}, operands: [], args };
+  const consumed = consumedByNpm(Object.keys(flags), args, streams.env);
+  if (consumed !== null) throw new UsageError(consumed);
+  return { ...parseFlags(flags, args, syntax === 'operands'), args };
 }

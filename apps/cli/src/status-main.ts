@@ -1,9 +1,7 @@
-import { statusCommand } from './commands/status/status.ts';
-import { ignoreStderrErrors, runCommand } from './run-command.ts';
-import { STATUS_HELP } from './status-help.ts';
+import { STATUS } from './commands/status/command.ts';
+import { run } from './commands/status/status.ts';
+import { runCommand } from './run-command.ts';
 
-/** Runs `vivarium status …`. The launcher loads this module instead of `main.ts`, because it is packed as one file. */
-export function runCommandLine([, ...args]: readonly string[]): Promise<number> {
-  ignoreStderrErrors();
-  return runCommand('status', { help: STATUS_HELP, run: statusCommand }, args);
-}
+/** The launcher loads this module instead of `main.ts`, because it is packed by itself. */
+export const runCommandLine = ([, ...args]: readonly string[]): Promise<number> =>
+  runCommand('status', { ...STATUS, load: async () => ({ run }) }, args);

@@ -3,7 +3,7 @@
 import { createPrivateKey } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { printSummary, runDoctor } from '@vivarium/server';
+import { printSummary } from '@vivarium/server';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import {
   FAULT_KINDS,
@@ -11,6 +11,7 @@ import {
   stageConnectionFaults,
 } from '../../../e2e/harness/connection-faults.ts';
 import { Desktop, formOf, SAVED } from '../../server/test/connections/desktop.ts';
+import { runDoctor } from '../src/commands/doctor/check-up.ts';
 import { launcher, run } from './built.ts';
 
 let stage: FaultStage;

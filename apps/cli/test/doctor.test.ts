@@ -1,7 +1,9 @@
 import { expect, it } from 'vitest';
-import { parseDoctorArguments } from '../src/commands/doctor/doctor.ts';
+import { FLAGS } from '../src/commands/doctor/command.ts';
+import { doctorOptionsOf } from '../src/commands/doctor/doctor.ts';
+import { parseFlags } from '../src/flags/flag.ts';
 
-const parse = (line: string) => parseDoctorArguments(line.split(' '));
+const parse = (line: string) => doctorOptionsOf(parseFlags(FLAGS, line.split(' ')).flags);
 
 it('takes the connection flags of up, and watches for 15 s to 10 min by default', () => {
   expect(parse('--connect a:2181 --tap --admin-port 0')).toEqual({
@@ -10,8 +12,6 @@ it('takes the connection flags of up, and watches for 15 s to 10 min by default'
     adminPort: 0,
     forMs: 15_000,
     overtimeMs: 585_000,
-    isJson: false,
-    isVerbose: false,
   });
   const times = ['60s', '60', '2m'].map(
     (time) => parse(`--json --for ${time} --connect-config c.yaml`).forMs,
@@ -23,7 +23,7 @@ it.each([
   ['--json', 'specify the ensemble with --connect'],
   ['--connect a:2181 --for 0s', '--for 0s: must be a duration from 1s to 24h'],
   ['--connect a:2181 --for soon', '--for soon: must be'],
-  ['--connect a:2181 --port 1', '--port applies only to "vivarium up"'],
+  ['--connect a:2181 --port 1', "Unknown option '--port'"],
   ['--connect a:2181 --admin-port x', '--admin-port x: must be a number'],
 ])('refuses %s', (line, message) => {
   expect(() => parse(line)).toThrow(message);

@@ -292,7 +292,7 @@ it('lists every command that accepts a connection file', () => {
     return false;
   };
   const table = readFileSync(join(src, 'commands.ts'), 'utf8');
-  const commands = [...table.matchAll(/^ {2}(\w+): \{$.*?import\('(.+?)'\)/gms)];
+  const commands = [...table.matchAll(/^ {2}(\w+): \{.*?import\('(.+?)'\)/gms)];
   expect(commands.map(([, name]) => name)).toEqual(Object.keys(COMMANDS));
   const accepting = commands.filter(([, , module = '']) => readsFile(module)).map(([, name]) => name);
   expect(accepting.sort()).toEqual([...Object.keys(PROBES), ...WITHOUT_VALUES].sort());

@@ -6,8 +6,8 @@ import { DAY_MS } from '@vivarium/timeline';
 import { expect, it, onTestFinished } from 'vitest';
 import { writeBackup } from '../../../packages/backups/test/written-backup.ts';
 import { Desktop, startStandalone, temporaryFolder } from '../../server/test/connections/desktop.ts';
-import { backupsOf } from '../src/flags/backup-flags.ts';
 import { launcher, run } from './built.ts';
+import { parseUpArguments } from './up-arguments.ts';
 
 interface Site {
   readonly connect: string;
@@ -78,7 +78,7 @@ it.each(['file', 'variables'])(
 
 it('vivarium up warns about an invalid --backup-keep, and does not apply the default retention', async () => {
   const { connect, to } = await siteWith('2d');
-  const flags = backupsOf({ 'backup-to': to, 'backup-every': '1d', 'backup-keep': '6m' }, 'backup-');
+  const flags = parseUpArguments(['--no-demo', '--backup-to', to, '--backup-every=1d', '--backup-keep=6m']);
   const lines: string[] = [];
   const desktop = await Desktop.start({ connect, name: 'shop', ...flags, print: (line) => lines.push(line) });
   expect(lines).toContainEqual(expect.stringMatching(/^Warning: --backup-keep: m means minutes/));

@@ -2,7 +2,8 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, it } from 'vitest';
-import { STATUS_HELP } from '../src/status-help.ts';
+import { STATUS } from '../src/commands/status/command.ts';
+import { helpOf } from '../src/flags/command.ts';
 
 /** Returns the code that importing a file of the bundle loads at once. */
 function loadedBy(entry: string): string {
@@ -31,6 +32,11 @@ it('a direct import loads no web server or schema compiler', () => {
   expect(loadedBy('import-main-direct-api.cjs')).not.toMatch(/FST_ERR_|ajv\/dist\/runtime/);
 });
 
+it('a direct import loads no health rules, which none of its routes needs', () => {
+  expect(loadedBy('up.js')).toContain('HealthEngine = class');
+  expect(loadedBy('import-main-direct-api.cjs')).not.toContain('HealthEngine = class');
+});
+
 it('the bundle of vivarium up has the parts that other commands must not load', () => {
   expect(largePartsIn(loadedBy('up.js'))).toEqual(LARGE_PARTS);
 });
@@ -38,7 +44,7 @@ it('the bundle of vivarium up has the parts that other commands must not load', 
 it('the separate entry of status prints the help of that command', () => {
   const launcher = join(import.meta.dirname, '../bin/vivarium.js');
   const printed = execFileSync(process.execPath, [launcher, 'status', '--help'], { encoding: 'utf8' });
-  expect(printed.trim()).toBe(STATUS_HELP.trim());
+  expect(printed.trim()).toBe(helpOf(STATUS));
 });
 
 it('keeps compiled code beside the program, where no other user can replace it', () => {

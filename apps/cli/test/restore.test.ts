@@ -45,7 +45,7 @@ const valueAt = async (path: string) => Buffer.from((await target.zk.getData(pat
 beforeAll(async () => {
   const old = await serve('old');
   for (const path of ['/app', '/app/a', '/app/b', '/other']) await old.zk.create(path, 'old');
-  expect((await vivarium('backup', '--connect', old.connect, '--source', 'walk', '--to', place)).code).toBe(
+  expect((await vivarium('backup', '--connect', old.connect, '--admin-port', '0', '--to', place)).code).toBe(
     0,
   );
   target = await serve('new');
@@ -154,7 +154,7 @@ it.each([1, 101])('judges only the restored subtree of a backup that lacks %i zn
     Array.from({ length: unread }, (_, index) => zk.create(`/theirs/n${index}`, 'secret', { acl })),
   );
   const to = join(dir, `partial${unread}`);
-  await vivarium('backup', '--connect', connect, '--source', 'walk', '--to', to);
+  await vivarium('backup', '--connect', connect, '--admin-port', '0', '--to', to);
   await zk.delete('/ours/a');
   const flags = ['--connect', connect, '--admin-port', '0', '--data', `${to}-state`, '--write'];
   for (const path of ['/theirs', '/theirs/n0/below'])

@@ -8,7 +8,7 @@ import { ZooKeeper } from '@vivarium/client';
 import { lineLogger, startServer, zooConfigFrom } from '@vivarium/host';
 import { beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { SRVR_STANDALONE } from '../../../packages/observe/test/answers.ts';
-import { statusCommand } from '../src/commands/status/status.ts';
+import { runCommandLine } from '../src/status-main.ts';
 
 const inMode = (mode: string): string => SRVR_STANDALONE.replace('standalone', mode);
 const ELECTING = 'This ZooKeeper instance is not currently serving requests\n';
@@ -47,7 +47,7 @@ async function answering(srvr: string): Promise<string> {
 async function status(...args: string[]) {
   const spies = [process.stdout, process.stderr].map((each) => vi.spyOn(each, 'write').mockReturnValue(true));
   try {
-    const code = await statusCommand(args);
+    const code = await runCommandLine(['status', '--admin-port=0', ...args]);
     const [out = '', error = ''] = spies.map(({ mock }) => mock.calls.map(([text]) => text).join(''));
     return { code, out, error };
   } finally {

@@ -8,9 +8,9 @@ import { join } from 'node:path';
 import { ZooKeeper } from '@vivarium/client';
 import { expect, it } from 'vitest';
 import { freePorts } from '../../../e2e/harness/free-port.ts';
-import { parseUpArguments } from '../src/commands/up/up-flags.ts';
 import { UsageError } from '../src/flags/usage-error.ts';
 import { launcher, run } from './built.ts';
+import { parseUpArguments } from './up-arguments.ts';
 
 it.each([
   [[], { demo: true }],
@@ -184,8 +184,8 @@ it('vivarium up explains options that npm kept, instead of starting without them
     code: 2,
     stdout: '',
     stderr:
-      'vivarium up: npm consumed --connect=zk1:2181 --safe-mode=locked. Put "--" before ' +
-      "Vivarium's options: npm start -- --connect=zk1:2181 --safe-mode=locked\n",
+      'vivarium up: npm consumed --safe-mode=locked --connect=zk1:2181. Put "--" before ' +
+      "Vivarium's options: npm start -- --safe-mode=locked --connect=zk1:2181\n",
   });
   const separate = { npm_lifecycle_event: 'start', npm_config_port: 'true' };
   expect((await run(launcher, ['up', '9000'], separate)).stderr).toContain('npm start -- --port 9000\n');

@@ -15,35 +15,30 @@ export { type BackupList, listBackups } from './backups/once/backup-list.ts';
 export { type BackupOutcome, backUpOnce } from './backups/once/backup-once.ts';
 export { type RestoredFolder, type RestoreOptions, restoreFolder } from './backups/restore/restore-folder.ts';
 export { stagePoint } from './backups/restore/stage-point.ts';
-export { leftOutOf, previewLines, resultLines } from './backups/restore/subtree-report.ts';
-export type { Author } from './base/author.ts';
 export { apiError, FaultError, tooLarge } from './base/faults.ts';
 export { namesOf } from './base/mask-pattern.ts';
 export { RIGHTS } from './base/principal.ts';
-export { oldTreeWarnings } from './features/applications/old-tree-warnings.ts';
 export { createDemo } from './features/demo/create-demo.ts';
 export { localizeCommon } from './health/engine/localize.ts';
-export {
-  type CheckOptions,
-  checkFiles,
-  type RepairOptions,
-  repairFiles,
-} from './health/files/check-files.ts';
+export { type CheckOptions, checkFiles, repairFiles } from './health/files/check-files.ts';
 export { exitCodeOf, printReport, printSummary } from './health/report/print-report.ts';
 export { runStatus } from './health/report/read-status.ts';
+export type { Report } from './health/report/report.ts';
 export { modeCell, type StatusReport } from './health/report/status-report.ts';
-export { guardRoutes } from './http/routes/guard.ts';
-export { jobRoutes } from './http/routes/jobs.ts';
-export { transferRoutes } from './http/routes/transfer.ts';
-export type { Services } from './main/assemble.ts';
+export { KNOWN_RULES } from './health/rule-settings.ts';
+export type { RouteRequest } from './http/call-route.ts';
 export type { DashboardOptions } from './main/dashboard-options.ts';
-export { type DoctorOptions, runDoctor } from './main/doctor.ts';
+export { type InProcessOptions, openInProcess } from './main/in-process.ts';
 export { openFiles } from './main/open-files.ts';
-export { openUnserved, terminalAuthor, undoAdvice } from './main/open-unserved.ts';
 export { type Dashboard, startDashboard } from './main/start-dashboard.ts';
 export { serveTeam } from './main/team/serve-team.ts';
 export { ZipWriter } from './read-jobs/export/zip-writer.ts';
-export { connectedEnsemble, withWatch } from './source/connection/connected-ensemble.ts';
+export {
+  type ConnectedEnsemble,
+  connectedEnsemble,
+  withWatch,
+} from './source/connection/connected-ensemble.ts';
+export type { CommandConnection } from './source/connection/connection-description.ts';
 export { explainConnection } from './source/connection/explain-connection.ts';
 export { type ResolvedFile, resolveFile } from './source/connection/resolve-ensemble.ts';
 export { discoveringChoice } from './source/ensemble/discovering-choice.ts';
@@ -54,13 +49,8 @@ export { explainAccess } from './team/explain-access.ts';
 export { readTeamFile } from './team/team-file.ts';
 export { clientTree } from './tree/client-tree.ts';
 export { bulkReader } from './tree/tree-reader.ts';
-export { auditedChange } from './writes/guard/audited-change.ts';
 export { protectingPrefix } from './writes/guard/safe-mode.ts';
-export { wholeExport } from './writes/jobs/export-file.ts';
 export { countOf } from './writes/jobs/job-counts.ts';
-export type { JobBodies } from './writes/jobs/job-spec.ts';
-export { storedPlanOf } from './writes/plans/plan-of-job.ts';
-export { planRows } from './writes/plans/plan-rows.ts';
 export { edgeNotes, reasonOf, WARNINGS, warningLines, withConfirmedPath } from './writes/plans/plan-text.ts';
 export { type TerminalConsent, TerminalGuard } from './writes/shell/terminal-guard.ts';
 export { patternMatcher, patternsBelow, relativePatterns } from './writes/transfer/exclude-patterns.ts';

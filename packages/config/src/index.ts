@@ -71,6 +71,7 @@ export {
   unreadVariables,
   yamlOfVariables,
 } from './team-variables.ts';
+export type { TextFlag } from './text-flags.ts';
 export {
   type DeclaredTunnel,
   isKubeName,

@@ -2,7 +2,7 @@ import { accessSync, constants } from 'node:fs';
 import { ConfigError } from './config-error.ts';
 import { Field, mapping, type ValueOf } from './field.ts';
 import { absolute, filePath, flag, flagAt, text } from './field-types.ts';
-import { flagNamesOf, withTextFlag } from './text-flags.ts';
+import { textFlagsOf, withTextFlag } from './text-flags.ts';
 
 type Keys = ValueOf<typeof keys>;
 
@@ -14,18 +14,25 @@ export const TYPED_CACHE = /^[A-Z]{2,}:/;
 
 const FIELDS = {
   principal: withTextFlag(
-    'principal',
+    {
+      name: 'principal',
+      value: 'NAME',
+      help: "client principal (default: the first in the keytab, or the ticket's owner)",
+    },
     text("Client principal. Default: the first in the keytab, or the ticket cache's owner."),
   ),
-  keytab: withTextFlag('keytab', filePath('Keytab used to obtain and renew tickets.')),
+  keytab: withTextFlag(
+    { name: 'keytab', value: 'FILE', help: 'obtain and renew tickets with this keytab' },
+    filePath('Keytab used to obtain and renew tickets.'),
+  ),
   ticketCache: withTextFlag(
-    'ticket-cache',
+    { name: 'ticket-cache', value: 'FILE', help: 'use this ticket cache instead of the default' },
     text('Ticket cache path, or TYPE:name.').map((name, at) =>
       TYPED_CACHE.test(name) ? name : absolute(name, at),
     ),
   ),
   servicePrincipal: withTextFlag(
-    'service-principal',
+    { name: 'service-principal', value: 'NAME', help: 'server principal (default: zookeeper/_HOST)' },
     text('Server principal; _HOST stands for the host. Default: zookeeper/_HOST.'),
   ),
   serviceName: text('Replaces zookeeper in the default server principal.'),
@@ -38,7 +45,7 @@ const FIELDS = {
 
 const keys = mapping('Without a keytab, Vivarium uses the kinit ticket.', FIELDS);
 
-export const KERBEROS_FLAGS = flagNamesOf(FIELDS);
+export const KERBEROS_FLAGS = textFlagsOf(FIELDS);
 
 /** Reads `true` or a mapping. Null if Kerberos is not used. */
 export const kerberos = new Field(

@@ -1,25 +1,28 @@
-/** Marks a key of vivarium.yaml that a command-line flag with a text value can also set. */
-export interface HasTextFlag<Name extends string = string> {
-  readonly flagName: Name;
+/** A command-line flag with a text value that sets a key of vivarium.yaml. */
+export interface TextFlag<Name extends string = string> {
+  readonly name: Name;
+  /** Stands for the value in `--help`. */
+  readonly value: string;
+  readonly help: string;
 }
 
-/** The flag names of those `Fields` that have one, by key. */
-export type FlagNames<Fields> = {
-  readonly [Key in keyof Fields as Fields[Key] extends HasTextFlag
-    ? Key
-    : never]: Fields[Key] extends HasTextFlag<infer Name> ? Name : never;
+type FlagOf<Field> = Field extends { readonly cliFlag: infer Flag extends TextFlag } ? Flag : never;
+
+/** The flags of those `Fields` that have one, by flag name. */
+type TextFlags<Fields> = {
+  readonly [Key in keyof Fields as FlagOf<Fields[Key]>['name']]: TextFlag & { readonly key: Key };
 };
 
 export function withTextFlag<Field extends object, const Name extends string>(
-  flagName: Name,
+  cliFlag: TextFlag<Name>,
   field: Field,
-): Field & HasTextFlag<Name> {
-  return Object.assign(field, { flagName });
+): Field & { readonly cliFlag: TextFlag<Name> } {
+  return Object.assign(field, { cliFlag });
 }
 
-export function flagNamesOf<Fields extends Record<string, object>>(fields: Fields): FlagNames<Fields> {
-  const entries = Object.entries(fields).flatMap(([key, field]) =>
-    'flagName' in field ? [[key, field.flagName]] : [],
+export function textFlagsOf<Fields extends Record<string, object>>(fields: Fields): TextFlags<Fields> {
+  const entries = Object.entries<{ readonly cliFlag?: TextFlag }>(fields).flatMap(([key, { cliFlag }]) =>
+    cliFlag === undefined ? [] : [[cliFlag.name, { ...cliFlag, key }]],
   );
-  return Object.fromEntries(entries) as FlagNames<Fields>;
+  return Object.fromEntries(entries);
 }

@@ -7,6 +7,7 @@ type FlagKind<Value> = Value extends boolean ? 'enable' | 'disable' : Value exte
 export interface WatchFlag<Value = boolean | number | readonly string[]> {
   readonly name: string;
   readonly kind: FlagKind<Value>;
+  readonly help: string;
   /** The error if the flag is used with the embedded ensemble. */
   readonly embeddedError: string;
 }
@@ -19,11 +20,13 @@ const OPTIONS = {
   poll: duration('Polling interval for four-letter commands. Default: 6s.').as('pollMs'),
   probe: withFlag(flag('Enables the probe, which queries election ports for votes.'), {
     name: 'probe',
+    help: "query each server's election port for its vote, every 20 ms during an election; never changes a vote, but each server keeps an entry for the probe",
     kind: 'enable',
     embeddedError: ALWAYS_OBSERVED,
   }),
   tap: withFlag(flag('Enables the tap, which receives every transaction from the leader.'), {
     name: 'tap',
+    help: "receive every transaction from the leader's quorum port; the leader sends a full copy of its tree at most once every 10 minutes",
     kind: 'enable',
     embeddedError: ALWAYS_OBSERVED,
   }),
@@ -31,6 +34,7 @@ const OPTIONS = {
     flag('Reads the tree even when no page is open, as application alerts require. Default: true.'),
     {
       name: 'no-background-reads',
+      help: 'read the tree only while a page is open, so application problems raise no alerts',
       kind: 'disable',
       embeddedError: '--no-background-reads requires --connect; the embedded tree is read from memory',
     },
@@ -41,6 +45,7 @@ const OPTIONS = {
     ),
     {
       name: 'trust-found-members',
+      help: 'also send credentials to discovered members, so the tree stays available when the listed servers are down',
       kind: 'enable',
       embeddedError: '--trust-found-members requires --connect; the embedded members are all known',
     },
@@ -52,6 +57,7 @@ const OPTIONS = {
     ),
     {
       name: 'zookeeper-audit',
+      help: 'server audit log that provides client addresses for the Activity page; repeat for each server',
       kind: 'list',
       embeddedError: '--zookeeper-audit requires --connect; the embedded ensemble knows its clients',
     },
@@ -65,6 +71,7 @@ const OPTIONS = {
     ),
     {
       name: 'server-log',
+      help: 'server log or pipe for the health rules to search for causes; repeat for each server. Use HOST:PORT=FILE to identify the server',
       kind: 'list',
       embeddedError: '--server-log requires --connect; the embedded members report their own faults',
     },
@@ -78,6 +85,7 @@ const OPTIONS = {
       .map(Number),
     {
       name: 'admin-port',
+      help: 'AdminServer port, used when a four-letter command is blocked; 0 disables it (default: 8080)',
       kind: 'port',
       embeddedError: '--admin-port requires --connect; the embedded ensemble allows all four-letter commands',
     },

@@ -1,21 +1,20 @@
 import type { Readable } from 'node:stream';
-import type { RouteBody, RouteQuery, RouteResponse, UploadResult } from '@vivarium/contract';
-import { printable } from '@vivarium/host';
+import type { RouteBody, RouteKey, RouteQuery, RouteResponse, UploadResult } from '@vivarium/contract';
 import type { CloseStack } from '@vivarium/platform';
-import { type DashboardOptions, FaultError } from '@vivarium/server';
+import { type CommandConnection, FaultError } from '@vivarium/server';
+import type { Terminal } from '../terminal/terminal.ts';
 import { refusalOf } from './refusal.ts';
 
-type ReadKey = `GET /api/${'guard' | 'jobs/one' | 'jobs/plan' | 'jobs/items'}`;
-type WriteKey =
-  `POST /api/${'guard' | 'jobs/cancel' | `transfer/${'import-plan' | 'import' | 'rehearse' | 'export'}`}`;
+type ReadKey = Extract<RouteKey, `GET ${string}`>;
+type WriteKey = Extract<RouteKey, `POST ${string}`>;
 
 /** The routes of one ensemble, in this process or on a team server. Its methods throw `FaultError`. */
 export interface CommandApi {
   get<Key extends ReadKey>(key: Key, query?: RouteQuery<Key>): Promise<RouteResponse<Key>>;
   post<Key extends WriteKey>(key: Key, body: RouteBody<Key>): Promise<RouteResponse<Key>>;
   upload(file: Buffer, query: RouteQuery<'POST /api/transfer/upload'>): Promise<UploadResult>;
-  /** Returns the file of a finished export. */
-  download(job: string): Promise<Readable>;
+  /** Calls a route that has no response schema, such as that of a file. */
+  download<Key extends ReadKey>(key: Key, query: RouteQuery<Key>): Promise<Readable>;
   /** Waits before the next look at a job: at most `ms`. */
   pause(job: string, ms: number): Promise<unknown>;
   /** Whether a value must not be printed, even if a plan shows it. */
@@ -31,9 +30,11 @@ export interface TeamAddress {
   readonly token: string;
 }
 
+/** The way to an ensemble. */
+export type Target = { readonly connection: CommandConnection } | TeamAddress;
+
 export interface CommandOptions {
-  /** Of the options of `vivarium up`, those that describe the connection apply, and `dataDir`. */
-  readonly via: { readonly connection: DashboardOptions } | TeamAddress;
+  readonly via: Target;
   /** Prints a line of the report. */
   readonly print: (line: string) => void;
   /** Prints a line that is not part of the report, and so also accompanies JSON. */
@@ -43,20 +44,17 @@ export interface CommandOptions {
   readonly signal: AbortSignal;
 }
 
-/** Returns the options with outputs that escape control characters, which names and values may contain. */
-export function withPrintable<Options extends CommandOptions>(options: Options): Options {
-  return {
-    ...options,
-    print: (line: string) => options.print(printable(line)),
-    notify: (line: string) => options.notify(printable(line)),
-  };
+/** Returns the options for a terminal. With `--json`, the lines of the report are left out. */
+export function inTerminal(via: Target, terminal: Terminal, isJson = false): CommandOptions {
+  const { print, notify, showProgress } = terminal;
+  return { via, print: isJson ? () => undefined : print, notify, showProgress, signal: terminal.catchStop() };
 }
 
 /** Connects. Only a direct connection loads the dashboard's services. @throws StartError, ConfigError */
 export async function openApi(options: CommandOptions, stack: CloseStack): Promise<CommandApi> {
   const { via } = options;
-  if ('url' in via) return (await import('./team-api.ts')).teamApi(via);
-  return (await import('./direct-api.ts')).openDirectApi(via.connection, options, stack);
+  if ('url' in via) return (await import('./http-api.ts')).httpApi(via);
+  return (await import('./direct-api.ts')).connectDirectly(via.connection, options, stack);
 }
 
 /** Rethrows a refusal of the API as a message for the operator. */

@@ -1,9 +1,10 @@
 import { count } from '@vivarium/base';
-import type { JobItem, JobView } from '@vivarium/contract';
+import type { JobItem, JobView, PlanRow, RouteQuery } from '@vivarium/contract';
 import { nullIf } from '@vivarium/platform';
 import { FaultError } from '@vivarium/server';
 import type { CommandApi, CommandOptions } from './command-api.ts';
 
+const ROWS_AT_ONCE = '5000';
 const PAUSE_MS = { first: 10, last: 500 };
 
 /**
@@ -14,7 +15,7 @@ export async function followJob(
   api: CommandApi,
   started: JobView,
   activity: string,
-  { notify, showProgress, signal }: CommandOptions,
+  { notify, showProgress, signal }: Pick<CommandOptions, 'notify' | 'showProgress' | 'signal'>,
   onPoll?: () => Promise<void>,
 ): Promise<JobView> {
   const { id } = started;
@@ -47,6 +48,21 @@ export async function followJob(
     showProgress(null);
   }
   return job;
+}
+
+/** Returns all rows of a finished preview. */
+export async function rowsOf(api: CommandApi, query: RouteQuery<'GET /api/jobs/plan'>): Promise<PlanRow[]> {
+  const rows: PlanRow[] = [];
+  for (let hasMore = true; hasMore;) {
+    const page = await api.get('GET /api/jobs/plan', {
+      ...query,
+      limit: ROWS_AT_ONCE,
+      from: String(rows.length),
+    });
+    rows.push(...page.rows);
+    hasMore = page.more;
+  }
+  return rows;
 }
 
 export async function itemsOf(api: CommandApi, { id, items: stored }: JobView): Promise<JobItem[]> {

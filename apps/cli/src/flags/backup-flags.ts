@@ -1,68 +1,51 @@
 import { existsSync } from 'node:fs';
-import {
-  BACKUP_SOURCES,
-  decodedText,
-  parseBackupInterval,
-  parseBackupKeep,
-  parseTimeOfDay,
-  recipientMistake,
-} from '@vivarium/config';
+import { BACKUP_SOURCES, decodedText, parseBackupKeep, recipientMistake } from '@vivarium/config';
 import type { DashboardOptions } from '@vivarium/server';
+import { type FlagValues, wrong } from './flag.ts';
 import { UsageError } from './usage-error.ts';
 
-export const BACKUP_OPTIONS = {
-  'backup-to': { type: 'string' },
-  'backup-s3': { type: 'string' },
-  'backup-every': { type: 'string' },
-  'backup-at': { type: 'string' },
-  'backup-keep': { type: 'string' },
-  'backup-source': { type: 'string' },
-  'backup-encrypt-to': { type: 'string', multiple: true },
-  'backup-no-transactions': { type: 'boolean' },
-} as const;
+/** Declares the flags that `backup` shares with `up`, where their names begin with `prefix`. */
+export const storeFlags = (prefix: string) =>
+  ({
+    to: {
+      value: 'DIR',
+      help: `backup directory; each backup gets a subdirectory${prefix && ' (default: inside the data directory)'}`,
+      parse: (text: string) =>
+        /^$|^\w+:\/\//.test(text) ? wrong(`must be a directory; for S3, use --${prefix}s3 FILE`) : text,
+    },
+    s3: {
+      value: 'FILE',
+      help: 'use the S3-compatible storage described in a YAML file (docs/guide/backups.md)',
+      parse: (text: string) =>
+        text.includes('://') ? wrong('must be a YAML file with the endpoint and keys') : text,
+    },
+    source: {
+      choices: BACKUP_SOURCES,
+      help: 'use only this source (default: try the tap with --tap, then the 3.9 AdminServer, then a tree walk)',
+    },
+    keep: {
+      value: '2d,7d,4w',
+      help: `delete this ensemble's older backups, keeping all for 2 days, one a day for 7 days, and one a week for 4 weeks${prefix ? '' : ' (default: delete nothing)'}; the longest period must be at least 1h, and a single period cannot be in m`,
+      parse: parseBackupKeep,
+    },
+    'encrypt-to': {
+      value: 'KEY',
+      multiple: true,
+      help: 'encrypt to an age public key or a file of keys; repeatable',
+      parse: (text: string) => keysIn(text, `--${prefix}encrypt-to`),
+    },
+  }) as const;
 
-/**
- * Parses the flags about backups, whose names begin with `backup-` under `up` and with nothing under `backup`.
- * @throws UsageError
- */
+/** @throws UsageError */
 export function backupsOf(
-  values: Readonly<Record<string, unknown>>,
+  flags: FlagValues<ReturnType<typeof storeFlags>> & { readonly 'no-transactions'?: true },
   prefix: string,
-): Pick<DashboardOptions, 'backups'> {
-  const read = <T>(name: string, parse: (text: string) => T): T | undefined => {
-    const text = values[prefix + name];
-    try {
-      return typeof text === 'string' ? parse(text) : undefined;
-    } catch (error) {
-      throw new UsageError(`--${prefix}${name} ${text}: ${(error as Error).message}`);
-    }
-  };
-  for (const [one, other] of [
-    ['to', 's3'],
-    ['every', 'at'],
-  ])
-    if (values[prefix + one] !== undefined && values[prefix + other] !== undefined)
-      throw new UsageError(`--${prefix}${one} cannot be combined with --${prefix}${other}`);
-  const backups = {
-    to: read('to', (text) =>
-      /^$|^\w+:\/\//.test(text) ? wrong(`must be a directory; for S3, use --${prefix}s3 FILE`) : text,
-    ),
-    s3File: read('s3', (text) =>
-      text.includes('://') ? wrong('must be a YAML file with the endpoint and keys') : text,
-    ),
-    everyMs: read('every', parseBackupInterval),
-    at: read('at', parseTimeOfDay),
-    keep: read('keep', parseBackupKeep),
-    source: read(
-      'source',
-      (text) => BACKUP_SOURCES.find((each) => each === text) ?? wrong('must be tap, admin or walk'),
-    ),
-    encryptTo: (values[`${prefix}encrypt-to`] as string[] | undefined)?.flatMap((text) =>
-      keysIn(text, `--${prefix}encrypt-to`),
-    ),
-    transactions: values[`${prefix}no-transactions`] === true ? false : undefined,
-  };
-  return Object.values(backups).some((each) => each !== undefined) ? { backups } : {};
+): NonNullable<DashboardOptions['backups']> {
+  const { to, s3: s3File, keep, source } = flags;
+  if (to !== undefined && s3File !== undefined)
+    throw new UsageError(`--${prefix}to cannot be combined with --${prefix}s3`);
+  const transactions = flags['no-transactions'] ? false : undefined;
+  return { to, s3File, keep, source, encryptTo: flags['encrypt-to']?.flat(), transactions };
 }
 
 /** Returns the public key that was given, or those in a file as `age -R` reads it. No message repeats a secret key. */
@@ -76,8 +59,4 @@ function keysIn(text: string, flag: string): string[] {
   throw new UsageError(
     `${flag}${isSecret ? '' : ` ${text}`}: ${mistake}${isFile || isSecret ? '' : ', or a file of such keys'}`,
   );
-}
-
-function wrong(rule: string): never {
-  throw new Error(rule);
 }

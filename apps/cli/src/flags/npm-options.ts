@@ -13,7 +13,8 @@ export function consumedByNpm(
   if (script === undefined) return null;
   const consumed = names.flatMap((name) => {
     const value = env[`npm_config_${name.replaceAll('-', '_')}`];
-    if (value === undefined) return [];
+    // Users set these two for npm itself.
+    if (value === undefined || name === 'offline' || name === 'link') return [];
     // npm sets the variable to "" for `--no-demo`, and to "true" for `--port 8080`, which it parses as a flag.
     if (value === '') return [`--no-${name}`];
     return [value === 'true' ? `--${name}` : `--${name}=${value}`];

@@ -1,27 +1,26 @@
 import type { RestoreOptions } from '@vivarium/server';
+import type { FlagValues } from './flag.ts';
 import { parseMoment, parseZxid } from './restore-moment.ts';
 import { UsageError } from './usage-error.ts';
 
 /** Flags of `restore` and `open` that choose a tree. */
-export const SOURCE_OPTIONS = {
-  at: { type: 'string' },
-  before: { type: 'string' },
-  ensemble: { type: 'string' },
-  s3: { type: 'string' },
-  identity: { type: 'string', multiple: true },
+export const SOURCE_FLAGS = {
+  at: {
+    value: 'ZXID|TIME',
+    help: 'use the tree after a transaction, such as 0x500001a2f, or at a time: 14:32:05, "2026-12-26 14:32", 2026-12-26T13:32:05Z, "10m ago". Times are local unless they include a zone. 14:32:05 stops just before that second, so it excludes a delete at 14:32:05 (default: latest)',
+  },
+  before: { value: 'ZXID', help: 'use the tree just before this transaction' },
+  ensemble: { value: 'NAME', help: 'ensemble to use, if the source contains several' },
+  s3: {
+    value: 'FILE',
+    help: 'read from the S3 storage described in a YAML file; the source is then a backup ID (default: the newest)',
+  },
+  identity: { value: 'FILE', multiple: true, help: 'age secret key for encrypted backups; repeatable' },
 } as const;
-
-interface SourceFlags {
-  readonly at?: string;
-  readonly before?: string;
-  readonly ensemble?: string;
-  readonly s3?: string;
-  readonly identity?: readonly string[];
-}
 
 /** @throws UsageError */
 export function sourceOf(
-  { at, before, ensemble, s3, identity }: SourceFlags,
+  { at, before, ensemble, s3, identity }: FlagValues<typeof SOURCE_FLAGS>,
   [source, more]: readonly string[],
 ): Pick<RestoreOptions, 'source' | 's3File' | 'identityFiles' | 'ensemble' | 'wanted'> {
   // The half of an unquoted time must not be taken for the source, or the date would mean midnight.

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { text } from '../../../../packages/tooling/test/sources.ts';
 import { COMMANDS } from '../../src/commands.ts';
+import { helpOf } from '../../src/flags/command.ts';
 import { blocksOf, commandsIn, obstacleIn, PAGES } from './blocks.ts';
 import { flagsIn, flagsOf } from './flags.ts';
 
@@ -13,7 +14,7 @@ function mistakesIn(command: string): string[] {
     .replace(/^(sudo( -u \S+)?|npx( --no --)?) /, '');
   const [, name, rest = ''] = /^vivarium ([a-z-]+)(.*)/.exec(direct) ?? [];
   if (name === undefined || ['--help', '--version'].includes(name)) return [];
-  const help = COMMANDS[name]?.help;
+  const help = COMMANDS[name] && helpOf(COMMANDS[name]);
   if (help === undefined) return [name];
   const [, verb = ''] = ['account', 'token', 'access', 'server'].includes(name)
     ? (/^ ([a-z][a-z-]*)/.exec(rest) ?? [])

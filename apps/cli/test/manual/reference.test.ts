@@ -1,32 +1,10 @@
-import { KERBEROS_FLAGS, ROUTE_FLAGS, WATCH_FLAGS } from '@vivarium/config';
 import { RIGHTS } from '@vivarium/server';
 import { expect, it } from 'vitest';
 import { sources, text } from '../../../../packages/tooling/test/sources.ts';
+import { ACCESS } from '../../src/commands/access/command.ts';
 import { COMMANDS } from '../../src/commands.ts';
-import { ACCESS_HELP } from '../../src/team/team-help.ts';
-import { FURTHER_OPTIONS, flagsIn, flagsOf } from './flags.ts';
-
-/** The files in apps/cli/src that declare the flags of each command. */
-const DECLARED_IN: Readonly<Record<string, readonly string[]>> = {
-  up: [
-    'commands/up/up-flags',
-    'flags/watch-flags',
-    'flags/route-flags',
-    'terminal/serve-page',
-    'flags/kerberos-flags',
-    'flags/backup-flags',
-  ],
-  doctor: ['commands/doctor/doctor'],
-  open: ['commands/open/open', 'terminal/serve-page', 'terminal/reading-files', 'flags/source-flags'],
-  backup: ['commands/backup/backup'],
-  repair: ['commands/repair/repair', 'terminal/reading-files'],
-  restore: ['commands/restore/restore', 'flags/source-flags'],
-  serve: ['commands/serve/serve'],
-  access: ['commands/access/access'],
-  account: ['commands/account/account', 'flags/login-store'],
-  token: ['commands/token/token', 'flags/login-store'],
-  cli: ['commands/cli/cli-arguments', 'flags/route-flags', 'flags/kerberos-flags'],
-};
+import { flagSections, helpOf } from '../../src/flags/command.ts';
+import { TARGET_FLAGS } from '../../src/flags/target-flags.ts';
 
 const VARIABLES: readonly (readonly [name: string, fallback: string, meaning: string])[] = [
   ['VIVARIUM_PROXY_PASSWORD', 'none', 'Password for the user in `--proxy socks5://USER@HOST:PORT`.'],
@@ -65,33 +43,10 @@ It is generated from the command line. \`vivarium COMMAND --help\` prints the sa
 The keys of vivarium.yaml are in [a list of their own](configuration.md), and those of zoo.cfg in [another](zoo-cfg.md).
 `;
 
+const isShared = ([name, flag]: [string, object]): boolean => Reflect.get(TARGET_FLAGS, name) === flag;
 const block = (content: string): string => `\n\`\`\`text\n${content.trimEnd()}\n\`\`\`\n`;
 const table = (head: readonly string[], rows: readonly (readonly string[])[]): string =>
   `\n${[head, head.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |\n`).join('')}`;
-
-function declaredFlags(file: string): string[] {
-  if (file.endsWith('/watch-flags.ts')) return WATCH_FLAGS.map(({ name }) => `--${name}`);
-  if (file.endsWith('/route-flags.ts')) return Object.values(ROUTE_FLAGS).map((name) => `--${name}`);
-  if (file.endsWith('/kerberos-flags.ts'))
-    return ['kerberos', ...Object.values(KERBEROS_FLAGS)].map((name) => `--${name}`);
-  const pattern = /([a-z\d-]+)'?: \{ type: '(?:string|boolean)'|word [=!]== '(-[a-z-]+)'/g;
-  return [...text(file).matchAll(pattern)].map(([, name, word]) => word ?? `--${name}`);
-}
-
-it.each(Object.entries(DECLARED_IN))('explains every flag that vivarium %s accepts', (name, files) => {
-  const accepted = files.flatMap((file) => declaredFlags(`apps/cli/src/${file}.ts`));
-  expect(accepted).not.toEqual([]);
-  expect(accepted.filter((flag) => !flagsOf(name).includes(flag))).toEqual([]);
-  const listed = flagsIn((COMMANDS[name]?.help.match(/^ {2}--\S+/gm) ?? []).join(' '));
-  const connection = name === 'up' ? [] : flagsOf('up');
-  expect(listed.filter((flag) => !accepted.includes(flag) && !connection.includes(flag))).toEqual([]);
-});
-
-it('explains the flags of every source file of the command line', () => {
-  const explained = Object.keys(COMMANDS).flatMap(flagsOf);
-  const declared = sources.filter((file) => file.startsWith('apps/cli/src/')).flatMap(declaredFlags);
-  expect(declared.filter((flag) => !explained.includes(flag))).toEqual([]);
-});
 
 it('explains every environment variable that the product reads', () => {
   const read = sources
@@ -101,17 +56,24 @@ it('explains every environment variable that the product reads', () => {
 });
 
 it('lists every permission in the help of vivarium access', () => {
-  expect(ACCESS_HELP.replace(/\s+/g, ' ')).toContain(`PERMISSION one of ${RIGHTS.join(', ')} ENSEMBLE`);
+  expect(helpOf(ACCESS).replace(/\s+/g, ' ')).toContain(`PERMISSION one of ${RIGHTS.join(', ')} ENSEMBLE`);
 });
 
 it('lists the commands in docs/reference/commands.md; renew it with --update', async () => {
   const commands = Object.entries(COMMANDS);
   const page = [
     INTRO,
-    ...commands.map(([name, { help }]) => {
-      const further = FURTHER_OPTIONS[name];
-      return `\n## vivarium ${name}\n${block(help)}${further ? `\nFurther details:\n${block(further)}` : ''}`;
+    ...commands.map(([name, command]) => {
+      const flags = Object.entries(command.flags ?? {});
+      const [shared, own] = [flags.filter(isShared), flags.filter((flag) => !isShared(flag))];
+      const listed = shared.map(([flag]) => `\`--${flag}\``).join(', ');
+      const link = '[connection and monitoring options](#connection-and-monitoring-options)';
+      const isAll = shared.length === Object.keys(TARGET_FLAGS).length;
+      const further = isAll ? `It also takes all ${link}.` : `It also takes these ${link}: ${listed}.`;
+      const help = helpOf({ ...command, flags: Object.fromEntries(own) });
+      return `\n## vivarium ${name}\n${block(help)}${shared.length > 0 ? `\n${further}\n` : ''}`;
     }),
+    `\n## Connection and monitoring options\n${block(flagSections(TARGET_FLAGS).join('\n\n'))}`,
     '\n## Environment variables\n\nA secret in a YAML file can also name any variable, as `{ env: NAME }`. [A team server](team-reference.md#environment-variables) has variables of its own.\n',
     table(
       ['Variable', 'Default', 'Meaning'],

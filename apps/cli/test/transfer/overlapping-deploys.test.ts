@@ -7,8 +7,8 @@ import { isWithin, movedPath } from '@vivarium/jute';
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
 import { seeds } from '../../../../e2e/harness/runs.ts';
 import { until } from '../../../../e2e/harness/until.ts';
+import { RIGHTS } from '../../../server/src/base/principal.ts';
 import type { Services } from '../../../server/src/main/assemble.ts';
-import { terminalAuthor } from '../../../server/src/main/open-unserved.ts';
 import { convertUpload } from '../../../server/src/writes/transfer/upload-file.ts';
 import type { Asker } from '../../../server/test/asker.ts';
 import { declared, line, signedIn, TestSettings } from '../../../server/test/auth/access/team.ts';
@@ -329,7 +329,7 @@ describe('an import whose target another job has changed', () => {
     const [job] = (await waitingJobs('approved', 'APPROVAL_NEEDED', 1)) as [JobView];
     await deploy('/shop/stale', { k: '1', new: '1' });
     const { jobs } = servicesOf('prod');
-    const author = terminalAuthor();
+    const author = { who: 'terminal:ada', rights: RIGHTS, from: 'terminal' };
     for (let number = 0; number <= JOBS_KEPT; number += 1) {
       const path = '/shop/stale';
       const { id } = await jobs.start({

@@ -12,10 +12,13 @@ import {
   openSeparateState,
   twinFolders,
 } from '../storage/state/open-state.ts';
-import type { DashboardServer, EnsembleOptions, ServedEnsemble } from './server.ts';
+import type { DashboardServer, EnsembleOptions } from './server.ts';
 
 /** The part of a server that holds its ensembles. A command has one without HTTP. */
-export type EnsembleHost = Pick<DashboardServer, 'shared' | 'added' | 'add' | 'replace'>;
+interface EnsembleHost<Served> extends Pick<DashboardServer, 'shared' | 'added'> {
+  add(options: EnsembleOptions): Promise<Served>;
+  replace(name: string, options: EnsembleOptions): Promise<Served>;
+}
 
 export interface PageOptions extends HostOutput, ServeOptions {
   readonly alerts?: DeclaredAlerts | undefined;
@@ -33,8 +36,8 @@ export interface PageOptions extends HostOutput, ServeOptions {
 }
 
 /** Serves the dashboard of an external ensemble. Each such ensemble stores its state in its own folder. */
-export async function openConnected(
-  server: EnsembleHost,
+export async function openConnected<Served>(
+  server: EnsembleHost<Served>,
   external: ConnectedEnsemble,
   {
     dataDir,
@@ -51,7 +54,7 @@ export async function openConnected(
     warn = (warning) => print(`Warning: ${external.title}: ${warning}`),
     log,
   }: PageOptions,
-): Promise<ServedEnsemble> {
+): Promise<Served> {
   const { clients, safeMode, protectedPrefixes, title } = external;
   clients.onKerberosFault = (cause) => print(`Warning: ${cause}`);
   if (clients.tunnel !== null && !title.includes(clients.tunnel.name))

@@ -21,12 +21,13 @@ import { LazyApp } from '../http/dispatcher/lazy-app.ts';
 import { compileAhead, lazyCompilers, STRICT } from '../http/lazy-compilers.ts';
 import type { ConnectedEnsemble } from '../source/connection/connected-ensemble.ts';
 import { notePagePort } from '../source/connection/refusal-cause.ts';
-import { type AssembleOptions, assembleServices, type Services } from './assemble.ts';
+import { assembleServices, type Services } from './assemble.ts';
+import type { MonitoringOptions } from './monitoring-services.ts';
 import { openConnected, type PageOptions } from './open-connected.ts';
 import { openShared, type SharedOptions, type SharedServices } from './shared.ts';
 import type { GuardFlags } from './write-services.ts';
 
-export interface EnsembleOptions extends AssembleOptions {
+export interface EnsembleOptions extends MonitoringOptions {
   /** Demo to start together with the ensemble. Default: none. On embedded members, a demo can also be started later. */
   readonly demo?: boolean | DemoSize;
 }

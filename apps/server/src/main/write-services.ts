@@ -26,11 +26,10 @@ import type { SharedLocks } from '../writes/guard/shared-locks.ts';
 import { declaredPaths, UnmatchedPaths } from '../writes/guard/unmatched-paths.ts';
 import { checkPlanned } from '../writes/handlers/planned-steps.ts';
 import { planFor, writeHandlers } from '../writes/handlers/write-handlers.ts';
-import { type EnsembleHandle, EnsembleHandles } from '../writes/jobs/ensemble-handles.ts';
+import { EnsembleHandles } from '../writes/jobs/ensemble-handles.ts';
 import type { JobContext } from '../writes/jobs/job-context.ts';
 import { JobRunner } from '../writes/jobs/job-runner.ts';
 import { JobTurns } from '../writes/jobs/job-turns.ts';
-import type { MoveHistory } from '../writes/jobs/moves.ts';
 import { UploadStore } from '../writes/jobs/uploads.ts';
 import { memberActions } from '../writes/members/member-actions.ts';
 import { stepsOf } from '../writes/plans/plan-of-job.ts';
@@ -41,6 +40,7 @@ import { Quotas } from '../writes/znodes/quotas.ts';
 import { sessionOpener } from '../writes/znodes/write-session.ts';
 import { ZnodeWriter } from '../writes/znodes/znode-writer.ts';
 import type { EnsembleContext } from './context.ts';
+import type { Core } from './core-services.ts';
 import type { HistoryServices } from './history-services.ts';
 import type { Readers } from './read-services.ts';
 import { isSameTree, treeIdentityOf } from './same-tree.ts';
@@ -158,21 +158,17 @@ export async function openGuard(
 
 /** Creates the job runner, with the uploads that jobs read and the approvals that they wait for. */
 export async function openJobs(
-  context: EnsembleContext,
+  { writing: context, deps }: Core,
   {
-    writes,
-    permitHarm,
-    enclosing,
-    undo,
-    missing,
-    identity,
-    quotas,
-    moves,
-  }: Awaited<ReturnType<typeof openGuard>> & { readonly moves: MoveHistory },
-  { alerts, past }: HistoryServices,
-  comparable: ReadonlyMap<string, EnsembleHandle>,
-  { listings }: Readers,
+    alerts,
+    past,
+  }: {
+    alerts: Pick<HistoryServices['alerts'], 'report' | 'sendEvent'>;
+    past: Pick<HistoryServices['past'], 'treeAt'>;
+  },
 ) {
+  const { writes, permitHarm, enclosing, undo, missing, identity, quotas, moves, comparable, listings } =
+    deps;
   const { stack, hub, source, state, connection, audit, aliases, may, rules, wallMs, log } = context;
   const { client, tree } = source.writer;
   const reading = {

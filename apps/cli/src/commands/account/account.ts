@@ -1,26 +1,20 @@
-import { parseArgs } from 'node:util';
 import { Accounts, accountName, PASSWORD_MIN } from '@vivarium/server';
-import { type LoginStore, openLoginStore, parsed, STORE_OPTIONS } from '../../flags/login-store.ts';
+import type { Input } from '../../flags/command.ts';
+import { type LoginStore, openLoginStore } from '../../flags/login-store.ts';
 import { UsageError } from '../../flags/usage-error.ts';
+import type { Terminal } from '../../terminal/terminal.ts';
 import { askPassword, readLine } from './ask-password.ts';
+import type { FLAGS } from './command.ts';
 
 const VERBS = ['add', 'password', 'list', 'remove'];
 
-/** Runs `vivarium account …`. @throws UsageError */
-export async function accountCommand(args: readonly string[]): Promise<number> {
-  const { positionals, values } = parsed(() =>
-    parseArgs({
-      args: [...args],
-      options: { ...STORE_OPTIONS, link: { type: 'boolean' } },
-      allowPositionals: true,
-    }),
-  );
-  const [verb = '', typed, ...more] = positionals;
+export async function run({ flags, operands }: Input<typeof FLAGS>, terminal: Terminal): Promise<number> {
+  const [verb = '', typed, ...more] = operands;
   if (!VERBS.includes(verb) || (verb === 'list') !== (typed === undefined) || more.length > 0)
     throw new UsageError('usage: "vivarium account add NAME", "password NAME", "remove NAME" or "list"');
-  const store = await openLoginStore(values);
+  const store = await openLoginStore(flags);
   const accounts = new Accounts(store.dataDir, Date.now);
-  if (typed === undefined) return list(accounts);
+  if (typed === undefined) return list(accounts, terminal);
   const name = accountName(typed);
   if (name === null)
     throw new UsageError(
@@ -35,30 +29,27 @@ export async function accountCommand(args: readonly string[]): Promise<number> {
     throw new UsageError(`account ${name} does not exist; run "vivarium account list" to see all accounts`);
   if (verb === 'remove') {
     await accounts.remove(name);
-    print(`Removed ${name}`);
-  } else await setPassword(accounts, name, store, values.link === true);
+    terminal.print(`Removed ${name}`);
+  } else terminal.write(`${await setPassword(accounts, name, store, flags.link === true)}\n`);
   return 0;
 }
 
-/** @throws UsageError for a password that is too short */
+/** Returns the text to print. @throws UsageError for a password that is too short */
 async function setPassword(
   accounts: Accounts,
   name: string,
   { publicUrl }: LoginStore,
   isLinkAsked: boolean,
-): Promise<void> {
+): Promise<string> {
   const password = isLinkAsked ? '' : await newPassword(name);
   if (password !== '') {
     await accounts.setPassword(name, password);
-    print(`${name} can now sign in`);
-    return;
+    return `${name} can now sign in`;
   }
   const path = `sign-in/new?token=${await accounts.invite(name)}`;
-  print(
-    publicUrl === null
-      ? `${name} can set a password at this path on the server (single use, valid for 3 days):\n/${path}`
-      : `${name} can set a password at this link (single use, valid for 3 days):\n${new URL(path, publicUrl).href}`,
-  );
+  return publicUrl === null
+    ? `${name} can set a password at this path on the server (single use, valid for 3 days):\n/${path}`
+    : `${name} can set a password at this link (single use, valid for 3 days):\n${new URL(path, publicUrl).href}`;
 }
 
 /** @throws UsageError */
@@ -75,10 +66,8 @@ async function newPassword(name: string): Promise<string> {
   return password;
 }
 
-function list(accounts: Accounts): number {
+function list(accounts: Accounts, { print }: Terminal): number {
   for (const { name, hash, since } of accounts.list())
     print(`${name}  ${hash === null ? 'no password yet, invited' : 'password set'} ${since}`);
   return 0;
 }
-
-const print = (line: string): void => void process.stdout.write(`${line}\n`);

@@ -1,75 +1,52 @@
 import { bytes as formatBytes } from '@vivarium/base';
-import { parseBackupInterval } from '@vivarium/config';
 import { printable } from '@vivarium/host';
-import { onStopSignal } from '@vivarium/platform';
 import { type BackupList, type BackupOutcome, backUpOnce, listBackups } from '@vivarium/server';
 import { backupsOf } from '../../flags/backup-flags.ts';
-import { noEnsemble, parseWithConnection } from '../../flags/connection-flags.ts';
+import type { Input } from '../../flags/command.ts';
+import { noEnsemble, optionalConnection } from '../../flags/connection-flags.ts';
 import { UsageError } from '../../flags/usage-error.ts';
+import { tableLines } from '../../terminal/table.ts';
+import type { Terminal } from '../../terminal/terminal.ts';
+import type { FLAGS } from './command.ts';
 
 type Backup = NonNullable<BackupOutcome['backup']>;
 
-const OWN = {
-  to: { type: 'string' },
-  s3: { type: 'string' },
-  keep: { type: 'string' },
-  source: { type: 'string' },
-  list: { type: 'boolean' },
-  json: { type: 'boolean' },
-  'encrypt-to': { type: 'string', multiple: true },
-  verify: { type: 'boolean' },
-  identity: { type: 'string', multiple: true },
-  'max-age': { type: 'string' },
-  'no-transactions': { type: 'boolean' },
-  accept: { type: 'string' },
-} as const;
 const SOURCES = { tap: 'tap', admin: 'AdminServer', walk: 'tree walk' } as const;
 const ENCRYPTED =
   'Encrypted. The backup was verified with a temporary key that is not stored. To test your secret key, run --verify --identity FILE --no-transactions.';
 const ENCRYPTED_LIST =
   'Encrypted backups are test-loaded when they are created. Later checks compare only the checksum, unless you pass --identity FILE with --verify.';
 
-/** Runs `vivarium backup`. */
-export async function backupCommand(args: readonly string[]): Promise<number> {
-  const { values, connection } = parseWithConnection(args, OWN);
-  const isReading = ['list', 'verify', 'max-age', 'accept'].some((name) => values[name] !== undefined);
-  if (values.identity !== undefined && values.verify !== true)
-    throw new UsageError('--identity requires --verify');
-  if (values['no-transactions'] === true && values['max-age'] === undefined && values.verify !== true)
+export async function run({ flags }: Input<typeof FLAGS>, terminal: Terminal): Promise<number> {
+  const { list: lists = false, verify = false, identity, 'max-age': maxAgeMs, accept } = flags;
+  const connection = optionalConnection(flags);
+  const isReading = lists || verify || (maxAgeMs ?? accept) !== undefined;
+  if (identity !== undefined && !verify) throw new UsageError('--identity requires --verify');
+  if (flags['no-transactions'] && maxAgeMs === undefined && !verify)
     throw new UsageError('--no-transactions requires --max-age or --verify');
-  if (connection === null && !isReading) throw noEnsemble();
-  if ((values.to ?? values.s3 ?? values['connect-config']) === undefined)
+  if (connection === null && !isReading) noEnsemble();
+  if ((flags.to ?? flags.s3 ?? connection?.connectConfig) === undefined)
     throw new UsageError('specify the backup location with --to DIR or --s3 FILE');
-  const stop = new AbortController();
-  // A closed pipe must not end the process before it has cleaned up.
-  for (const output of [process.stdout, process.stderr]) output.on('error', () => undefined);
-  const print = (line: string): void => void process.stderr.write(`${printable(line)}\n`);
-  const options = { ...connection, ...backupsOf(values, ''), print, signal: stop.signal };
-  const show = (result: object, lines: readonly string[]): void => {
-    for (const line of values.json === true ? [JSON.stringify(result, null, 2)] : lines)
-      process.stdout.write(`${line}\n`);
-  };
   // A mere list has nothing to clean up, so a signal ends it at once.
-  if (!isReading || values.verify === true) onStopSignal(() => stop.abort());
+  const signal = isReading && !verify ? new AbortController().signal : terminal.catchStop();
+  const options = { ...connection, backups: backupsOf(flags, ''), print: terminal.notify, signal };
+  const show = (result: object, lines: readonly string[]): void => {
+    if (flags.json) terminal.printJson(result, 2);
+    else for (const line of lines) terminal.write(`${line}\n`);
+  };
   const fail = (faults: readonly string[]): number => {
-    for (const fault of faults) print(`vivarium backup: ${fault}`);
+    for (const fault of faults) terminal.notify(`vivarium backup: ${fault}`);
     return faults.length === 0 ? 0 : 1;
   };
   if (isReading) {
-    const list = await listBackups({
-      ...options,
-      verify: values.verify === true,
-      identityFiles: (values.identity as string[] | undefined) ?? [],
-      maxAgeMs: maxAgeOf(values['max-age'] as string | undefined),
-      accept: values.accept as string | undefined,
-    });
-    const isBrief = values.list !== true && values.verify !== true && values.accept === undefined;
-    show(list, isBrief ? lastLines(list) : listLines(list, values.identity !== undefined));
+    const list = await listBackups({ ...options, verify, identityFiles: identity ?? [], maxAgeMs, accept });
+    const isBrief = !lists && !verify && accept === undefined;
+    show(list, isBrief ? lastLines(list) : listLines(list, identity !== undefined));
     return fail(list.faults);
   }
   const outcome = await backUpOnce(options);
   const { store, backup, deleted } = outcome;
-  const failure = stop.signal.aborted && backup === null ? 'interrupted' : outcome.error;
+  const failure = signal.aborted && backup === null ? 'interrupted' : outcome.error;
   const faults = [backup?.problem?.text.en, backup && changeText(backup), failure].filter(
     (each) => each != null,
   );
@@ -79,14 +56,6 @@ export async function backupCommand(args: readonly string[]): Promise<number> {
     ...deleted.map((id) => `Deleted ${id}`),
   ]);
   return fail(faults);
-}
-
-function maxAgeOf(text: string | undefined): number | undefined {
-  try {
-    return text === undefined ? undefined : parseBackupInterval(text);
-  } catch (error) {
-    throw new UsageError(`--max-age ${text}: ${(error as Error).message}`);
-  }
 }
 
 function changeText({ id, treeChange }: Backup): string | undefined {
@@ -154,16 +123,9 @@ const COLUMNS: readonly Column[] = [
 ];
 
 function table(backups: BackupList['backups']): string[] {
-  const columns = COLUMNS.map(([title, cell]) => [title, ...backups.map(cell)])
-    .filter(([, ...cells]) => cells.some((each) => each !== ''))
-    .map((cells) => {
-      const width = cells.reduce((most, each) => Math.max(most, each.length), 0);
-      return cells.map((each) => each.padEnd(width));
-    });
-  return Array.from({ length: backups.length + 1 }, (_, row) =>
-    columns
-      .map((cells) => cells[row])
-      .join('  ')
-      .trimEnd(),
-  );
+  const columns = COLUMNS.filter(([, cell]) => backups.some((each) => cell(each) !== ''));
+  return tableLines([
+    columns.map(([title]) => title),
+    ...backups.map((each) => columns.map(([, cell]) => cell(each))),
+  ]);
 }

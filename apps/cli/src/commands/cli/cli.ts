@@ -4,12 +4,14 @@ import { FULL_VERSION } from '@vivarium/host';
 import { decodeText } from '@vivarium/platform';
 import type { TerminalGuard } from '@vivarium/server';
 import { type Outcome, Shell } from '@vivarium/shell';
+import type { Input } from '../../flags/command.ts';
+import type { Terminal } from '../../terminal/terminal.ts';
 import { type CliArguments, parseCliArguments } from './cli-arguments.ts';
 import { type CliOutput, jsonOutput, stderrOutput, textOutput } from './cli-output.ts';
 import { type CliTarget, targetOf } from './cli-target.ts';
+import { LineEditor } from './line-editor.ts';
 import { scriptLines, usesLostCharacters } from './script-lines.ts';
 import { SizeCheckedClient } from './size-checked-client.ts';
-import { Terminal } from './terminal.ts';
 import { readValue, writeValue } from './value-files.ts';
 
 /**
@@ -17,18 +19,14 @@ import { readValue, writeValue } from './value-files.ts';
  * @returns the exit code of the last command: 1 if it failed, 127 if it is unknown. A script also exits with 1 if an
  * earlier command failed.
  */
-export async function cliCommand(args: readonly string[]): Promise<number> {
+export async function run({ args }: Input, terminal: Terminal): Promise<number> {
   const parsed = parseCliArguments(args);
   const safeguards = parsed.connectConfig === null ? null : await import('./terminal-guard.ts');
   safeguards?.checkUnlockReason(parsed.unlockReason);
   const target = await targetOf(parsed);
   const { file, connectString } = target;
   const guard = safeguards && file && new safeguards.TerminalGuard(file, connectString, parsed);
-  // The reader of a pipe may stop early, as `head` does. There is nothing left to do then.
-  process.stdout.on('error', (error: NodeJS.ErrnoException) => {
-    if (error.code !== 'EPIPE') throw error;
-    process.exit(0);
-  });
+  terminal.exitOnClosedPipe();
   const input = parsed.input === undefined ? undefined : await readValue(parsed.input);
   const session = new CliSession(parsed, target, guard, input);
   let code: number;
@@ -68,7 +66,7 @@ class CliSession {
   readonly #target: CliTarget;
   readonly #output: CliOutput;
   readonly #shell: Shell;
-  #terminal: Terminal | null = null;
+  #terminal: LineEditor | null = null;
   /** The value that `get` has read for `--output`. */
   #value: Uint8Array | null = null;
   #exitCode = 0;
@@ -186,7 +184,7 @@ class CliSession {
 
   async #fromTerminal(): Promise<void> {
     this.#output.printNote('Welcome to ZooKeeper!');
-    this.#terminal = new Terminal(this.#shell, async (line, signal) => {
+    this.#terminal = new LineEditor(this.#shell, async (line, signal) => {
       try {
         return this.#ended(await this.#shell.run(line, signal));
       } catch (error) {

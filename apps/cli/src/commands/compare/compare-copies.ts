@@ -5,10 +5,10 @@ import { StartError } from '@vivarium/host';
 import { parentOf, shellWord } from '@vivarium/jute';
 import {
   bulkReader,
+  type CommandConnection,
   type ComparisonOutcome,
   clientTree,
   connectedEnsemble,
-  type DashboardOptions,
   outcomeOf,
   outcomesBetween,
   outcomesOf,
@@ -23,7 +23,7 @@ interface CompareOptions {
   /** Backups, or the folders of members. */
   readonly sources: readonly string[];
   /** Of the options of `vivarium up`, those that describe the connection apply. */
-  readonly connection: DashboardOptions;
+  readonly connection: CommandConnection;
   /** Set if no client has written since the copies were made. */
   readonly isExact: boolean;
   readonly print: (line: string) => void;

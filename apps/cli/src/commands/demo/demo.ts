@@ -1,31 +1,31 @@
-import { parseArgs } from 'node:util';
 import { formatEndpoint, parseConnectString, ZooKeeper } from '@vivarium/client';
 import { StartError } from '@vivarium/host';
 import { createDemo } from '@vivarium/server';
+import type { Input } from '../../flags/command.ts';
 import { UsageError } from '../../flags/usage-error.ts';
-import { onStopOrHangUp } from '../../terminal/hang-up.ts';
-import { printLine } from '../../terminal/serve-page.ts';
+import type { Terminal } from '../../terminal/terminal.ts';
+import type { FLAGS } from './command.ts';
 
 /** Long enough for members that have just been started to elect a leader, ms. */
 const CONNECT_MS = 20_000;
 
-/** Runs `vivarium demo` until SIGTERM or SIGINT. */
-export async function demoCommand(args: readonly string[]): Promise<number> {
-  const servers = serversOf(args);
+export async function run({ flags }: Input<typeof FLAGS>, terminal: Terminal): Promise<number> {
+  const servers = serversOf(flags.connect);
   await createRoot(servers);
-  const stopped = new Promise<void>(onStopOrHangUp);
+  const stopped = terminal.stopped();
   const { demo } = createDemo(servers, Date.now, () => undefined);
   demo.start('small');
-  printLine('The demo is running under /demo with at most ten writes per second. Press Ctrl+C to stop it');
+  terminal.print(
+    'The demo is running under /demo with at most ten writes per second. Press Ctrl+C to stop it',
+  );
   await stopped;
   await demo.close();
   return 0;
 }
 
 /** @throws UsageError */
-function serversOf(args: readonly string[]): string {
+function serversOf(connect: string | undefined): string {
   try {
-    const { connect } = parseArgs({ args: [...args], options: { connect: { type: 'string' } } }).values;
     if (connect === undefined) throw new TypeError('specify the ensemble with --connect HOST:PORT,…');
     const { hosts, chroot } = parseConnectString(connect);
     if (chroot !== '') throw new TypeError(`--connect ${connect}: the demo cannot run with a chroot`);

@@ -9,13 +9,7 @@ import { StartError } from '@vivarium/host';
 import { movedPath } from '@vivarium/jute';
 import { CloseStack, hasCode, openScratch } from '@vivarium/platform';
 import { countOf, FaultError, namesOf, patternMatcher, relativePatterns } from '@vivarium/server';
-import {
-  type CommandApi,
-  type CommandOptions,
-  openApi,
-  rethrow,
-  withPrintable,
-} from '../../client/command-api.ts';
+import { type CommandApi, type CommandOptions, openApi, rethrow } from '../../client/command-api.ts';
 import { followJob, itemsOf } from '../../client/follow-job.ts';
 import { ignoredFiles } from '../import/git-checkout.ts';
 import { unpackExport } from './unpack-export.ts';
@@ -80,8 +74,7 @@ const NOTES: Partial<Record<CountName<'export'>, string>> = {
 };
 
 /** Exports a subtree through the routes that the page uses. It overwrites nothing. @throws StartError, ConfigError */
-export async function exportTree(given: ExportOptions): Promise<ExportReport> {
-  const options = withPrintable(given);
+export async function exportTree(options: ExportOptions): Promise<ExportReport> {
   const { path, to, print, exclude = [], dropsAcls = false } = options;
   const format = /\.(jsonl|zip)$/i.exec(to)?.[1]?.toLowerCase();
   checkDestination(to, format === undefined);
@@ -189,7 +182,10 @@ function checkDestination(to: string, isDirectory: boolean): void {
 async function download(api: CommandApi, { id }: JobView, to: string): Promise<void> {
   await mkdir(dirname(to), { recursive: true });
   try {
-    await pipeline(await api.download(id), createWriteStream(to, { flags: 'wx', mode: 0o600 }));
+    await pipeline(
+      await api.download('GET /api/jobs/file', { id }),
+      createWriteStream(to, { flags: 'wx', mode: 0o600 }),
+    );
   } catch (error) {
     if (!hasCode(error, 'EEXIST')) await rm(to, { force: true });
     throw error;

@@ -1,22 +1,21 @@
-import { inTerminal, parseTransfer, znodePath } from '../../flags/transfer-flags.ts';
+import { inTerminal } from '../../client/command-api.ts';
+import type { Input } from '../../flags/command.ts';
+import { znodePath } from '../../flags/flag.ts';
+import { targetOf } from '../../flags/target-flags.ts';
 import { UsageError } from '../../flags/usage-error.ts';
+import type { Terminal } from '../../terminal/terminal.ts';
+import type { FLAGS } from './command.ts';
 import { exportTree } from './export-tree.ts';
 
-const OPTIONS = {
-  to: { type: 'string' },
-  exclude: { type: 'string', multiple: true },
-  'drop-acls': { type: 'boolean' },
-} as const;
-
-/** Runs `vivarium export`. */
-export async function exportCommand(args: readonly string[]): Promise<number> {
-  const { operand, flags, via } = parseTransfer(args, OPTIONS, 'PATH');
+export async function run({ flags, operands }: Input<typeof FLAGS>, terminal: Terminal): Promise<number> {
+  const [operand, ...more] = operands;
+  if (!operand || more.length > 0) throw new UsageError('specify exactly one PATH');
+  const via = targetOf(flags);
   const path = znodePath('PATH', operand);
   const { to, exclude = [], json = false, 'drop-acls': dropsAcls = false } = flags;
   if (!to) throw new UsageError('specify the directory or file to write with --to DEST');
   if (exclude.includes('')) throw new UsageError('--exclude: the pattern must not be empty');
-  const report = await inTerminal('export', json, (terminal) =>
-    exportTree({ ...terminal, via, path, to, exclude, dropsAcls }),
-  );
-  return report?.outcome === 'done' ? 0 : 1;
+  const report = await exportTree({ ...inTerminal(via, terminal, json), path, to, exclude, dropsAcls });
+  if (json) terminal.printJson(report);
+  return report.outcome === 'done' ? 0 : 1;
 }

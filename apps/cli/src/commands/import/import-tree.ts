@@ -25,14 +25,8 @@ import {
   warningLines,
   withConfirmedPath,
 } from '@vivarium/server';
-import {
-  type CommandApi,
-  type CommandOptions,
-  openApi,
-  rethrow,
-  withPrintable,
-} from '../../client/command-api.ts';
-import { followJob, itemsOf } from '../../client/follow-job.ts';
+import { type CommandApi, type CommandOptions, openApi, rethrow } from '../../client/command-api.ts';
+import { followJob, itemsOf, rowsOf } from '../../client/follow-job.ts';
 import { refusalOf } from '../../client/refusal.ts';
 import { checkUnlockReason, whileUnlocked } from '../../client/unlock.ts';
 import { type ReportRow, reportRow, rowLines, whyLeftOut } from './import-report.ts';
@@ -40,7 +34,6 @@ import { type ImportSource, readSource } from './read-source.ts';
 import { type SourceReading, type UploadedSource, uploadSources } from './upload-sources.ts';
 
 const NOTES: readonly string[] = IMPORT_NOTES;
-const ROWS_AT_ONCE = '5000';
 const UNSETTLED =
   'No differences were found, but another job is changing this target or is waiting to change it. Let that job end, or cancel it under Jobs in the dashboard, and then deploy again.';
 /** The results of a job that leave the target different from the source, and how their rows are printed. */
@@ -103,7 +96,7 @@ interface Preview {
 /** Imports a directory or a file through the routes that the page uses. @throws StartError, ConfigError */
 export function importTree(options: ImportOptions): Promise<ImportReport> {
   const dataDir = dataDirOf(options);
-  const report = openAndImport(withPrintable(options));
+  const report = openAndImport(options);
   return dataDir === null ? report : report.catch(explainFullDisk(dataDir));
 }
 
@@ -236,13 +229,7 @@ async function makePreview(
   const job = await followJob(api, started.job, 'Planning', options);
   options.signal.throwIfAborted();
   if (job.fault !== null) throw new FaultError(job.fault);
-  const rows: PlanRow[] = [];
-  const query = { id: job.id, limit: ROWS_AT_ONCE, ...(options.showsValues && ({ whole: 'all' } as const)) };
-  for (let hasMore = true; hasMore;) {
-    const page = await api.get('GET /api/jobs/plan', { ...query, from: String(rows.length) });
-    rows.push(...page.rows);
-    hasMore = page.more;
-  }
+  const rows = await rowsOf(api, options.showsValues ? { id: job.id, whole: 'all' } : { id: job.id });
   return { job, target, rows };
 }
 

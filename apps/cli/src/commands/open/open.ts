@@ -1,45 +1,35 @@
-import { parseArgs } from 'node:util';
-import { openFiles } from '@vivarium/server';
-import { consumedByNpm } from '../../flags/npm-options.ts';
-import { SOURCE_OPTIONS, sourceOf } from '../../flags/source-flags.ts';
+import { checkFiles, exitCodeOf, openFiles } from '@vivarium/server';
+import type { Input } from '../../flags/command.ts';
+import { fileOptionsOf } from '../../flags/file-flags.ts';
+import { firstGiven } from '../../flags/flag.ts';
+import { pageOptionsOf } from '../../flags/page-flags.ts';
+import { SOURCE_FLAGS, sourceOf } from '../../flags/source-flags.ts';
 import { UsageError } from '../../flags/usage-error.ts';
-import { FILE_OPTIONS, fileOptionsOf, printVerdict } from '../../terminal/reading-files.ts';
-import { PAGE_OPTIONS, pageOptionsOf, printLine, servePage } from '../../terminal/serve-page.ts';
+import { readingFiles } from '../../terminal/reading-files.ts';
+import { servePage, urlPrinter } from '../../terminal/serve-page.ts';
+import type { Terminal } from '../../terminal/terminal.ts';
+import type { FLAGS } from './command.ts';
 
-const OPTIONS = { ...PAGE_OPTIONS, ...FILE_OPTIONS, ...SOURCE_OPTIONS, json: { type: 'boolean' } } as const;
-
-/** Runs `vivarium open`: serves the files of stopped members until SIGTERM or SIGINT, or prints the verdict. */
-export async function openCommand(args: readonly string[]): Promise<number> {
-  if (args.includes('--json')) return printVerdict(() => parseOpenArguments(args));
-  const { opensBrowser, ...options } = parseOpenArguments(args);
-  // Until the page is served, a signal ends the process at once; that also removes what was unpacked.
-  const dashboard = await openFiles({ ...options, print: printLine });
-  return servePage(async () => dashboard, opensBrowser);
-}
-
-/** @throws UsageError */
-function parseOpenArguments(args: readonly string[]) {
-  const consumed = consumedByNpm(Object.keys(OPTIONS), args, process.env);
-  if (consumed !== null) throw new UsageError(consumed);
-  const { values, positionals } = parsed(args);
-  const choosing = Object.keys(SOURCE_OPTIONS).find((name) => name in values);
-  if (choosing !== undefined && values.json === true)
+export async function run({ flags, operands }: Input<typeof FLAGS>, terminal: Terminal): Promise<number> {
+  const choosing = firstGiven(SOURCE_FLAGS, flags);
+  if (choosing !== undefined && flags.json)
     throw new UsageError(
       `--json cannot be combined with --${choosing}; use "vivarium backup --verify" to check backups`,
     );
-  return {
-    ...(choosing === undefined
-      ? fileOptionsOf(values, positionals)
-      : { paths: [], chosen: sourceOf(values, positionals) }),
-    ...pageOptionsOf(values),
-    opensBrowser: values.open === true,
-  };
-}
-
-function parsed(args: readonly string[]) {
-  try {
-    return parseArgs({ args: [...args], options: OPTIONS, allowPositionals: true });
-  } catch (error) {
-    throw new UsageError((error as Error).message);
+  const files =
+    choosing === undefined
+      ? fileOptionsOf(flags, operands)
+      : { paths: [], chosen: sourceOf(flags, operands) };
+  const options = { ...pageOptionsOf(flags), ...files };
+  if (flags.json) {
+    const report = await readingFiles(terminal, (reading) => checkFiles({ ...options, ...reading }));
+    terminal.printJson(report, 2);
+    return exitCodeOf(report);
   }
+  // Until the page is served, a signal ends the process at once; that also removes what was unpacked.
+  return servePage(
+    await openFiles({ ...options, print: urlPrinter(terminal) }),
+    flags.open === true,
+    terminal,
+  );
 }

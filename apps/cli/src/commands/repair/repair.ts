@@ -1,46 +1,21 @@
-import { parseArgs } from 'node:util';
-import { type RepairOptions, repairFiles } from '@vivarium/server';
-import { consumedByNpm } from '../../flags/npm-options.ts';
+import { repairFiles } from '@vivarium/server';
+import type { Input } from '../../flags/command.ts';
+import { fileOptionsOf } from '../../flags/file-flags.ts';
 import { UsageError } from '../../flags/usage-error.ts';
-import { FILE_OPTIONS, fileOptionsOf, readingFiles } from '../../terminal/reading-files.ts';
+import { readingFiles } from '../../terminal/reading-files.ts';
+import type { Terminal } from '../../terminal/terminal.ts';
+import type { FLAGS } from './command.ts';
 
-const OPTIONS = {
-  ...FILE_OPTIONS,
-  to: { type: 'string' },
-  'dry-run': { type: 'boolean' },
-  without: { type: 'string', multiple: true },
-  member: { type: 'string' },
-  salvage: { type: 'string' },
-} as const;
-
-/** Runs `vivarium repair`. */
-export async function repairCommand(args: readonly string[]): Promise<number> {
-  const options = parseRepairArguments(args);
-  const write = (text: string): void => void process.stdout.write(text);
-  await readingFiles((reading) => repairFiles({ ...options, ...reading, write }));
-  return 0;
-}
-
-/** @throws UsageError */
-function parseRepairArguments(args: readonly string[]): Omit<RepairOptions, 'write'> {
-  const retained = consumedByNpm(Object.keys(OPTIONS), args, process.env);
-  if (retained !== null) throw new UsageError(retained);
-  const { values, positionals } = parsed(args);
-  const files = fileOptionsOf(values, positionals);
-  const { to = '', member, salvage, 'dry-run': isDry = false } = values;
+export async function run({ flags, operands }: Input<typeof FLAGS>, terminal: Terminal): Promise<number> {
+  const files = fileOptionsOf(flags, operands);
+  const { to = '', member, salvage, 'dry-run': isDry = false } = flags;
   if (to === '' && !isDry)
     throw new UsageError('specify the new directory with --to DIR, or preview the repair with --dry-run');
-  const without = (values.without ?? []).flatMap((text) => text.split(',')).map(zxidOf);
+  const without = (flags.without ?? []).flatMap((text) => text.split(',')).map(zxidOf);
   const chosen = { ...(member !== undefined && { member }), ...(salvage !== undefined && { salvage }) };
-  return { ...files, to: isDry ? null : to, without, ...chosen };
-}
-
-function parsed(args: readonly string[]) {
-  try {
-    return parseArgs({ args: [...args], options: OPTIONS, allowPositionals: true });
-  } catch (error) {
-    throw new UsageError((error as Error).message);
-  }
+  const options = { ...files, to: isDry ? null : to, without, ...chosen, write: terminal.write };
+  await readingFiles(terminal, (reading) => repairFiles({ ...options, ...reading }));
+  return 0;
 }
 
 /** Takes hex without 0x too, as in the names of the files. @throws UsageError */

@@ -1,9 +1,7 @@
 import { TEAM_SCHEMA } from '@vivarium/config';
-import { UsageError } from '../../flags/usage-error.ts';
+import type { Terminal } from '../../terminal/terminal.ts';
 
-/** Runs `vivarium schema`. */
-export async function schemaCommand(args: readonly string[]): Promise<number> {
-  if (args.length > 0) throw new UsageError('"vivarium schema" takes no arguments');
-  process.stdout.write(`${JSON.stringify(TEAM_SCHEMA, null, 2)}\n`);
+export async function run(_input: unknown, terminal: Terminal): Promise<number> {
+  terminal.printJson(TEAM_SCHEMA, 2);
   return 0;
 }

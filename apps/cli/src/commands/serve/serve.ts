@@ -1,16 +1,18 @@
-import { parseArgs } from 'node:util';
-import type { TeamSource } from '@vivarium/config';
 import { onStopSignal } from '@vivarium/platform';
 import { serveTeam } from '@vivarium/server';
+import type { Input } from '../../flags/command.ts';
 import { teamSource } from '../../flags/team-source.ts';
 import { UsageError } from '../../flags/usage-error.ts';
+import { STOP_MS } from '../../terminal/serve-page.ts';
+import type { Terminal } from '../../terminal/terminal.ts';
+import type { FLAGS } from './command.ts';
 
-/** Timeout for a graceful shutdown, ms. */
-const STOP_MS = 10_000;
-
-/** Runs `vivarium serve`: serves the dashboards of all ensembles in a file or in variables, until SIGTERM or SIGINT. */
-export async function serveCommand(args: readonly string[]): Promise<number> {
-  const file = configIn(args);
+export async function run({ flags }: Input<typeof FLAGS>, { streams, write }: Terminal): Promise<number> {
+  const file = teamSource(flags.config);
+  if (file === undefined)
+    throw new UsageError(
+      'run "vivarium serve --config vivarium.yaml", or set the environment variables listed in --help',
+    );
   const stopping = new AbortController();
   let code = 1;
   const stopRequested = new Promise<void>(onStopSignal).then(() => {
@@ -19,12 +21,12 @@ export async function serveCommand(args: readonly string[]): Promise<number> {
     setTimeout(() => process.exit(code), STOP_MS).unref();
   });
   // Ignore write errors, so that the server survives a closed pipe, as in `vivarium serve | head -2`.
-  for (const output of [process.stdout, process.stderr]) output.on('error', () => undefined);
+  streams.stdout.on('error', () => undefined);
   // Install the SIGHUP handler before awaiting startup; otherwise an early SIGHUP would end the process.
   const starting = serveTeam({
     file,
-    write: (line) => void process.stdout.write(line),
-    print: (line) => void process.stderr.write(`${line}\n`),
+    write,
+    print: (line) => void streams.stderr.write(`${line}\n`),
     signal: stopping.signal,
   });
   process.on('SIGHUP', () => void starting.then((server) => server.reload()).catch(() => undefined));
@@ -33,20 +35,4 @@ export async function serveCommand(args: readonly string[]): Promise<number> {
   await server.close();
   code = 0;
   return code;
-}
-
-/** @throws UsageError */
-function configIn(args: readonly string[]): TeamSource {
-  let config: string | undefined;
-  try {
-    ({ config } = parseArgs({ args: [...args], options: { config: { type: 'string' } } }).values);
-  } catch (error) {
-    throw new UsageError((error as Error).message);
-  }
-  const source = teamSource(config);
-  if (source === undefined)
-    throw new UsageError(
-      'run "vivarium serve --config vivarium.yaml", or set the environment variables listed in --help',
-    );
-  return source;
 }

@@ -21,21 +21,7 @@ export interface ServerArguments {
   readonly jvmFlags: readonly string[];
 }
 
-export const USAGE = `Usage: vivarium server [--config <conf-dir>] {${VERBS.join('|')}} [zoo.cfg]`;
-
-export const SERVER_HELP = `${USAGE}
-
-Supports the same commands, environment variables and exit codes as zkServer.sh:
-
-  start-foreground  run a server until it gets SIGTERM
-  start, stop       start it in the background, or stop it
-  restart           stop, then start
-  status            print its mode
-  version           print its version
-  print-cmd         print the command that "start" runs
-
-Without zoo.cfg, it uses the file named by ZOOCFGDIR and ZOOCFG, then conf/zoo.cfg
-in the working directory, then the installed one.`;
+export const FORM = `server [--config <conf-dir>] {${VERBS.join('|')}} [zoo.cfg]`;
 
 /** @throws UsageError */
 export function parseServerArguments(args: readonly string[]): ServerArguments {
@@ -53,7 +39,7 @@ export function parseServerArguments(args: readonly string[]): ServerArguments {
     else words.push(word);
   }
   const [verb, config = null, ...more] = words;
-  if (verb === undefined || more.length > 0 || !isVerb(verb)) throw new UsageError(USAGE);
+  if (verb === undefined || more.length > 0 || !isVerb(verb)) throw new UsageError(`Usage: vivarium ${FORM}`);
   return { verb, config, configFolder, jvmFlags };
 }
 

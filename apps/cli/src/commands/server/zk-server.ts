@@ -3,6 +3,7 @@ import { hostname } from 'node:os';
 import { basename, join, resolve } from 'node:path';
 import { ConfigError, withFlags } from '@vivarium/config';
 import { FULL_VERSION, folderWarnings, readZooConfig, trailingComments } from '@vivarium/host';
+import type { Input } from '../../flags/command.ts';
 import { askWord } from './ask-word.ts';
 import { backgroundCommand, startInBackground, stopInBackground } from './background.ts';
 import { findClientAddress, setting } from './client-address.ts';
@@ -20,7 +21,7 @@ export interface ServerPaths {
 }
 
 /** Runs `vivarium server …` with the subcommands, output and exit codes of zkServer.sh. */
-export async function serverCommand(args: readonly string[]): Promise<number> {
+export async function run({ args }: Input): Promise<number> {
   const { verb, config, configFolder, jvmFlags } = parseServerArguments(args);
   if (verb === 'version') {
     process.stdout.write(`Vivarium ZooKeeper, version ${FULL_VERSION.replace(', built on', '')}\n`);

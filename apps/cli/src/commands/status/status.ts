@@ -1,26 +1,18 @@
-import { operatorMessage } from '@vivarium/host';
 import { modeCell, runStatus, type StatusReport } from '@vivarium/server';
-import { noEnsemble, parseWithConnection } from '../../flags/connection-flags.ts';
-import { UsageError } from '../../flags/usage-error.ts';
-import { COULD_NOT_CHECK } from '../../terminal/progress-line.ts';
+import type { Input } from '../../flags/command.ts';
+import { connectionOf, noEnsemble } from '../../flags/connection-flags.ts';
+import { tableLines } from '../../terminal/table.ts';
+import type { Terminal } from '../../terminal/terminal.ts';
+import type { FLAGS } from './command.ts';
 
-const EXIT_CODES = { serving: 0, partial: 1, broken: 2, unknown: COULD_NOT_CHECK } as const;
+const EXIT_CODES = { serving: 0, partial: 1, broken: 2, unknown: 3 } as const;
 const HEADINGS = ['ID', 'MEMBER', 'MODE', 'ZXID', 'CLIENTS'];
 
-/** Runs `vivarium status`. */
-export async function statusCommand(args: readonly string[]): Promise<number> {
-  const print = (line: string): void => void process.stderr.write(`${line}\n`);
-  try {
-    const { values, connection } = parseWithConnection(args, { json: { type: 'boolean' } });
-    if (connection === null) throw noEnsemble();
-    const report = await runStatus({ ...connection, print });
-    process.stdout.write(`${values.json === true ? JSON.stringify(report, null, 2) : textOf(report)}\n`);
-    return EXIT_CODES[report.state];
-  } catch (error) {
-    const knownError = error instanceof UsageError ? error.message : operatorMessage(error);
-    print(`vivarium status: ${knownError ?? (error as Error).stack}`);
-    return COULD_NOT_CHECK;
-  }
+export async function run({ flags }: Input<typeof FLAGS>, terminal: Terminal): Promise<number> {
+  const report = await runStatus({ ...(connectionOf(flags) ?? noEnsemble()), print: terminal.notify });
+  if (flags.json) terminal.printJson(report, 2);
+  else terminal.write(`${textOf(report)}\n`);
+  return EXIT_CODES[report.state];
 }
 
 function textOf({ members, summary, advice = [] }: StatusReport): string {
@@ -29,18 +21,9 @@ function textOf({ members, summary, advice = [] }: StatusReport): string {
       String(cell ?? '-'),
     ),
   );
-  const widths = HEADINGS.map((heading, index) =>
-    Math.max(heading.length, ...rows.map((row) => row[index]?.length ?? 0)),
-  );
-  const table = [HEADINGS, ...rows].map((row) =>
-    row
-      .map((cell, index) => cell.padEnd(widths[index] ?? 0))
-      .join('  ')
-      .trimEnd(),
-  );
   const causes = members.flatMap(({ name, cause }) => {
     if (cause === null) return [];
     return cause.includes(name) ? cause : `${name}: ${cause}`;
   });
-  return [...table, '', summary, ...new Set(causes), ...advice].join('\n');
+  return [...tableLines([HEADINGS, ...rows]), '', summary, ...new Set(causes), ...advice].join('\n');
 }

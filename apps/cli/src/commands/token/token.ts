@@ -1,32 +1,26 @@
-import { parseArgs } from 'node:util';
 import { ApiTokens, isTokenName } from '@vivarium/server';
 import { DAY_MS } from '@vivarium/timeline';
-import { openLoginStore, parsed, STORE_OPTIONS } from '../../flags/login-store.ts';
+import type { Input } from '../../flags/command.ts';
+import { openLoginStore } from '../../flags/login-store.ts';
 import { UsageError } from '../../flags/usage-error.ts';
+import type { Terminal } from '../../terminal/terminal.ts';
+import type { FLAGS } from './command.ts';
 
 const DEFAULT_DAYS = 90;
-const DAYS_MAX = 3_650;
 
-/** Runs `vivarium token …`. @throws UsageError */
-export async function tokenCommand(args: readonly string[]): Promise<number> {
-  const { positionals, values } = parsed(() =>
-    parseArgs({
-      args: [...args],
-      options: { ...STORE_OPTIONS, days: { type: 'string' } },
-      allowPositionals: true,
-    }),
-  );
-  const [verb = '', name, ...more] = positionals;
+export async function run(
+  { flags, operands }: Input<typeof FLAGS>,
+  { print, notify }: Terminal,
+): Promise<number> {
+  const [verb = '', name, ...more] = operands;
   if (
     !['add', 'list', 'remove'].includes(verb) ||
     (verb === 'list') !== (name === undefined) ||
     more.length > 0
   )
     throw new UsageError('usage: "vivarium token add NAME", "remove NAME" or "list"');
-  const days = values.days ?? String(DEFAULT_DAYS);
-  if (!/^[0-9]{1,4}$/.test(days) || Number(days) < 1 || Number(days) > DAYS_MAX)
-    throw new UsageError(`--days ${days}: must be a number from 1 to ${DAYS_MAX}`);
-  const { dataDir } = await openLoginStore(values);
+  const { days = DEFAULT_DAYS } = flags;
+  const { dataDir } = await openLoginStore(flags);
   const tokens = new ApiTokens(dataDir, Date.now);
   if (name === undefined) {
     for (const each of tokens.list())
@@ -38,15 +32,13 @@ export async function tokenCommand(args: readonly string[]): Promise<number> {
       `${name}: names must start with a letter or digit and contain only lowercase letters, digits and . _ -`,
     );
   if (verb === 'add') {
-    const token = await tokens.add(name, Number(days) * DAY_MS);
+    const token = await tokens.add(name, days * DAY_MS);
     // Only the token itself is written to standard output, so that a script can store it.
-    process.stderr.write(
-      `Valid for ${days} ${Number(days) === 1 ? 'day' : 'days'} with the permissions of token:${name}. It will not be shown again:\n`,
+    notify(
+      `Valid for ${days} ${days === 1 ? 'day' : 'days'} with the permissions of token:${name}. It will not be shown again:`,
     );
     print(token);
   } else if (await tokens.remove(name)) print(`Removed ${name}`);
   else throw new UsageError(`token ${name} does not exist; run "vivarium token list" to see all tokens`);
   return 0;
 }
-
-const print = (line: string): void => void process.stdout.write(`${line}\n`);

@@ -1,16 +1,11 @@
 import { startDashboard } from '@vivarium/server';
-import { consumedByNpm } from '../../flags/npm-options.ts';
-import { UsageError } from '../../flags/usage-error.ts';
-import { printLine, servePage } from '../../terminal/serve-page.ts';
-import { OPTIONS, parseUpArguments, upFlagValues } from './up-flags.ts';
+import type { Input } from '../../flags/command.ts';
+import { servePage, urlPrinter } from '../../terminal/serve-page.ts';
+import type { Terminal } from '../../terminal/terminal.ts';
+import type { FLAGS } from './command.ts';
+import { upOptionsOf } from './up-flags.ts';
 
-/** Runs `vivarium up`: an ensemble in this process and its dashboard, until SIGTERM or SIGINT. */
-export async function upCommand(args: readonly string[]): Promise<number> {
-  const retained = consumedByNpm(Object.keys(OPTIONS), args, process.env);
-  if (retained !== null) throw new UsageError(retained);
-  const options = parseUpArguments(args);
-  return servePage(
-    (signal) => startDashboard({ ...options, signal, print: printLine }),
-    upFlagValues(args).open === true,
-  );
+export async function run({ flags }: Input<typeof FLAGS>, terminal: Terminal): Promise<number> {
+  const options = { ...upOptionsOf(flags), signal: terminal.catchStop(), print: urlPrinter(terminal) };
+  return servePage(await startDashboard(options), flags.open === true, terminal);
 }

@@ -143,6 +143,11 @@ export class HealthEngine {
     return () => void this.#listeners.delete(listener);
   }
 
+  /** Whether this engine serves one run of `vivarium doctor`, which its report concludes. */
+  get isCheckUp(): boolean {
+    return this.#options.checkUpMs !== undefined;
+  }
+
   /** Switches to the `watched` pace, starts the reads that are due, and returns the current results. */
   watch(): HealthView {
     this.#watchedAtMs = this.#options.wallMs();

@@ -1,5 +1,4 @@
-import { setTimeout as delay } from 'node:timers/promises';
-import type { HealthVerdict, HealthView } from '@vivarium/contract';
+import type { HealthView } from '@vivarium/contract';
 import { absorbSymptoms } from '../engine/absorb.ts';
 import { type HealthCheck, isFiring, type RuleResult } from '../engine/checks.ts';
 import type { HealthEngine } from '../engine/engine.ts';
@@ -7,52 +6,15 @@ import { findingOf, verdictOf } from '../engine/health-view.ts';
 import { worstFirst } from '../engine/levels.ts';
 import type { CheckUpView, SeenFinding } from './report.ts';
 
-const STEP_MS = 250;
-const OVERTIME_MS = 10_000;
-/** Longest extra time when the verdict cannot get worse, ms. An outage keeps some checks open for as long as it lasts. */
-const OVERTIME_MAX_MS: Readonly<Record<string, number>> = { now: 45_000, unknown: OVERTIME_MS };
-
-export interface CheckUpProgress {
-  readonly elapsedMs: number;
-  readonly findings: number;
-  /** Titles of the checks that wait for a reading, or for a suspicion to be settled. */
-  readonly open: readonly string[];
-}
-
-export interface CheckUpOptions {
-  readonly forMs: number;
-  /** Longest extra time while checks are open, ms. Default: 10 s. */
-  readonly overtimeMs?: number;
-  /** Called about once a second. */
-  readonly onProgress?: (progress: CheckUpProgress) => void;
-  /** Ends the run; it then rejects with an AbortError. */
-  readonly signal?: AbortSignal;
-}
-
-/** Watches an engine for a while. The result also has the findings that ended meanwhile. */
-export async function checkUp(
-  health: Pick<HealthEngine, 'onStep' | 'conclude' | 'view'>,
-  { forMs, overtimeMs = OVERTIME_MS, onProgress, signal }: CheckUpOptions,
-): Promise<CheckUpView> {
-  const startedMs = performance.now();
-  const elapsedMs = (): number => performance.now() - startedMs;
+/** Ends the run of `vivarium doctor`. The result also has the findings that ended meanwhile. */
+export function concludeCheckUp(health: Pick<HealthEngine, 'onStep' | 'conclude'>): CheckUpView {
   let latest: readonly RuleResult[] = [];
-  const end = health.onStep((results, view) => {
+  const end = health.onStep((results) => {
     latest = results;
-    const { now, soon, advice } = view.verdict;
-    const open = view.unchecked.flatMap(({ title, isPending }) => (isPending ? title.en : []));
-    onProgress?.({ elapsedMs: elapsedMs(), findings: now + soon + advice, open });
   });
-  const extraMs = ({ pending, state }: HealthVerdict): number =>
-    pending === 0 ? 0 : Math.min(overtimeMs, OVERTIME_MAX_MS[state] ?? overtimeMs);
-  try {
-    while (elapsedMs() < forMs + extraMs(health.view.verdict))
-      await delay(STEP_MS, undefined, signal && { signal });
-    const view = health.conclude();
-    return sumUp(latest, view);
-  } finally {
-    end();
-  }
+  const view = health.conclude();
+  end();
+  return sumUp(latest, view);
 }
 
 /** A rolling restart stops each member once, but the ensemble can lose its leader twice. */

@@ -3,6 +3,7 @@ import { explainLines } from '../../health/explain-lines.ts';
 import type { MaintenanceStore } from '../../health/maintenance/maintenance-store.ts';
 import { membershipContextOf } from '../../health/membership/membership-context.ts';
 import { planMembership } from '../../health/membership/plan.ts';
+import { concludeCheckUp } from '../../health/report/check-up.ts';
 import { reportOf } from '../../health/report/report.ts';
 import { authorOf } from './author-of.ts';
 import { implementRoutes, type Routes } from './implement.ts';
@@ -17,8 +18,10 @@ interface HealthRouteDeps {
 export const healthRoutes = ({ health, maintenance, connection }: HealthRouteDeps): Routes =>
   implementRoutes('health', {
     'GET /api/health': () => health.watch(),
-    'GET /api/health/report': async ({ query: { format, language = 'en' } }, reply) =>
-      sendReport(reply, reportOf(await health.report(), connection(), language), format, language),
+    'GET /api/health/report': async ({ query: { format, language = 'en' } }, reply) => {
+      const view = health.isCheckUp ? concludeCheckUp(health) : await health.report();
+      return sendReport(reply, reportOf(view, connection(), language), format, language);
+    },
     'GET /api/health/membership': ({ query: { id, at = null, replaces } }) => {
       health.watch();
       const goal = { server: Number(id), leaves: at === null || replaces !== undefined, joinsAt: at };

@@ -14,8 +14,11 @@ const FILE_TYPES = ['application/zip', 'application/gzip', 'application/yaml', '
 
 const TIMEOUTS_MS = { patient: LONG_TIMEOUT_MS, shell: SHELL_TIMEOUT_MS, transfer: TRANSFER_TIMEOUT_MS };
 
-/** The routes of one resource, as a Fastify plugin. Commands call its `handlers` without HTTP. */
-export type Routes = FastifyPluginAsync & { readonly handlers?: object };
+/** The routes of one resource, as a Fastify plugin. `callRoute` calls them without HTTP. */
+export type Routes = FastifyPluginAsync & {
+  readonly declared?: Readonly<Record<string, Route>>;
+  readonly handlers?: Readonly<Record<string, unknown>>;
+};
 
 type Result<Key, Declared> = Declared extends { response: object } ? RouteResponse<Key> : FastifyReply;
 type Handlers<Table> = {
@@ -57,7 +60,11 @@ export function implementSomeRoutes<Resource extends keyof typeof ROUTES>(
     }
   };
   // Fastify looks for the name of an unnamed plugin among all loaded modules.
-  return Object.assign(routes, { handlers, [Symbol.for('fastify.display-name')]: resource });
+  return Object.assign(routes, {
+    declared: ROUTES[resource],
+    handlers,
+    [Symbol.for('fastify.display-name')]: resource,
+  });
 }
 
 function optionsOf(route: Route): Partial<RouteOptions> {

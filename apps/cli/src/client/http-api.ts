@@ -1,0 +1,94 @@
+import { Readable } from 'node:stream';
+import { setTimeout as delay } from 'node:timers/promises';
+import { isSecret } from '@vivarium/applications';
+import { parseObject } from '@vivarium/base';
+import { type Fault, UPLOAD_TYPE } from '@vivarium/contract';
+import { StartError } from '@vivarium/host';
+import { outgoingFetch } from '@vivarium/platform';
+import { FaultError } from '@vivarium/server';
+import type { CommandApi, TeamAddress } from './command-api.ts';
+import { typedCalls } from './typed-calls.ts';
+
+/** How long a read is repeated, so that a deployment outlasts a short loss of the network. */
+const RETRY_MS = 60_000;
+const RETRY_PAUSE_MS = 1_000;
+const RESPONSE_MS = 660_000;
+const READ_MS = 120_000;
+const TRANSIENT_STATUS: readonly number[] = [429, 502, 503, 504];
+
+/** Calls the routes of an ensemble on a team server. A request that writes is never repeated. */
+export function httpApi({ url, ensemble, token }: TeamAddress): CommandApi {
+  const base = url.origin + url.pathname.replace(/\/+$/, '');
+  const name = encodeURIComponent(ensemble);
+  let hasResponded = false;
+  const attempt = (key: string, query: object, init: RequestInit): Promise<Response | Error> => {
+    const [method = '', path = ''] = key.split(' /api');
+    const address = new URL(`${base}/api/c/${name}${path}`);
+    for (const [field, value] of Object.entries(query))
+      if (value !== undefined) address.searchParams.set(field, value);
+    const headers = { ...init.headers, authorization: `Bearer ${token}` };
+    const signal = AbortSignal.timeout(method === 'GET' && path !== '/jobs/file' ? READ_MS : RESPONSE_MS);
+    // A redirect usually leads to a sign-in page, and must not get the token or the file.
+    return outgoingFetch(address, { ...init, method, headers, signal }).catch((error: Error) => error);
+  };
+  const send = async (key: string, query: object = {}, init: RequestInit = {}): Promise<Response> => {
+    const isRead = key.startsWith('GET');
+    const untilMs = performance.now() + (isRead ? RETRY_MS : 0);
+    for (;;) {
+      const response = await attempt(key, query, init);
+      const isLost = response instanceof Error;
+      const isTransient = isLost ? hasResponded : TRANSIENT_STATUS.includes(response.status);
+      if (isTransient && performance.now() < untilMs) {
+        if (!isLost) await response.body?.cancel();
+        await delay(RETRY_PAUSE_MS);
+        continue;
+      }
+      if (isLost) {
+        const { message } = (response.cause ?? response) as Error;
+        const advice = hasResponded ? `Check ${base}/c/${name}/jobs for the result` : 'Check --url';
+        throw new StartError(`no response from ${base}: ${message}. ${advice}`);
+      }
+      hasResponded = true;
+      if (response.ok) return response;
+      throw await errorOf(response, base, ensemble);
+    }
+  };
+  const jobAddress = (job: string): string => `${base}/c/${name}/jobs/${job}`;
+  return {
+    ...typedCalls(async (key, { query, body, file }) => {
+      const content = (file as Uint8Array<ArrayBuffer> | undefined) ?? JSON.stringify(body);
+      const headers = { 'content-type': file === undefined ? 'application/json' : UPLOAD_TYPE };
+      const response = await send(key, query, content === undefined ? {} : { body: content, headers });
+      const result = parseObject(await response.text());
+      if (result === null) throw new StartError(`${base} did not respond with JSON. Check --url`);
+      return result;
+    }),
+    download: async (key, query) => Readable.from((await send(key, query as object)).body ?? []),
+    pause: (_job, ms) => delay(ms),
+    isSecret,
+    jobAddress,
+    undoAdvice: (job, undo) =>
+      `To undo this, click Undo at ${jobAddress(job)}, or send the ID ${undo} to POST ${base}/api/c/${name}/undo.`,
+  };
+}
+
+async function errorOf(response: Response, base: string, ensemble: string): Promise<Error> {
+  const { status } = response;
+  const body = parseObject(await response.text());
+  if (typeof body?.code !== 'string')
+    return new StartError(
+      `${base} responded with HTTP status ${status} instead of Vivarium's API. Check --url`,
+    );
+  if (status === 401)
+    return new StartError(
+      `${base} rejected the token. Check that VIVARIUM_TOKEN is correct and has not expired`,
+    );
+  if (
+    (status === 403 || status === 404) &&
+    response.url.endsWith('/guard') &&
+    body.about !== 'unlock' &&
+    body.about !== 'edit'
+  )
+    return new StartError(`${base} has no ensemble "${ensemble}" that this token may view. Check --ensemble`);
+  return new FaultError(body as unknown as Fault);
+}

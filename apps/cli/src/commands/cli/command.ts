@@ -1,0 +1,55 @@
+import type { Declaration } from '../../flags/command.ts';
+import { SERVER_FLAGS } from '../../flags/connection-flags.ts';
+import { under, wrong } from '../../flags/flag.ts';
+import { WRITE_FLAGS } from '../../flags/write-flags.ts';
+
+export const FLAGS = {
+  '-server': { value: 'HOST:PORT,…/CHROOT', help: 'servers (default: localhost:2181)' },
+  '-timeout': {
+    value: '30000',
+    help: 'session timeout in ms, and how long to wait for the session',
+    parse: (text: string) =>
+      /^\d+$/.test(text) && Number(text) >= 1 && Number(text) <= 0x7fff_ffff
+        ? Number(text)
+        : wrong('must be a number of milliseconds'),
+  },
+  '-r': { help: 'allow read-only members, which have no quorum' },
+  '-client-configuration': {
+    value: 'FILE',
+    help: 'read Apache client settings, which you can also set as -Dkey=value in CLIENT_JVMFLAGS. For TLS, set zookeeper.client.secure=true, zookeeper.ssl.keyStore.location and zookeeper.ssl.trustStore.location. Certificates and keys can be PEM, PKCS#12 or JKS',
+  },
+  '-waitforconnection': { help: 'has no effect because the shell always waits for the connection' },
+  json: { help: 'print one JSON object per command and per event' },
+  input: {
+    value: 'FILE',
+    help: 'the value for "set PATH" or "create PATH [ACL]", byte for byte; "-" is standard input',
+  },
+  output: { value: 'FILE', help: 'save the value from "get PATH", byte for byte; "-" is standard output' },
+  'allow-unchecked': WRITE_FLAGS['allow-unchecked'],
+  ...under(
+    'The lock, protected paths and masks of --connect-config apply. These flags lift them for the whole session:',
+    {
+      unlock: { value: 'REASON', help: 'write to a locked ensemble, such as one tagged PROD' },
+      confirm: { value: 'PATH', multiple: true, help: 'write at or below this protected path; repeatable' },
+      reveal: { help: 'print and search masked values' },
+    },
+  ),
+  ...SERVER_FLAGS,
+} as const;
+
+export const CLI: Declaration = {
+  summary: 'run zkCli.sh commands',
+  usage: ['cli [-server HOST:PORT,…/CHROOT] [options] [command …]'],
+  description: `Runs zkCli.sh commands with the same output. Without a command, it reads commands from standard input;
+a terminal also provides Tab completion and history. Type "help" to list the commands.
+Unlike zkCli.sh, it exits with 1 if a command fails in part, or if any command of a script fails.`,
+  flags: FLAGS,
+  notes: `--connect-config reads servers, credentials and TLS from a YAML file instead of -server:
+
+  name: prod
+  connect: zk1:2281,zk2:2281/payments
+  auth: [{ scheme: digest, secret: { file: /run/secrets/zk } }]    # user:password; { env: NAME } works too
+  # auth: [{ scheme: sasl, username: bob, secret: { file: /run/secrets/bob } }]
+  tls: { ca: ca.pem, cert: client.p12, password: { env: STORE_PASSWORD } }`,
+  syntax: 'apache',
+};

@@ -1,0 +1,24 @@
+import type { Declaration } from '../../flags/command.ts';
+import { CONNECTION_FLAGS } from '../../flags/connection-flags.ts';
+
+export const FLAGS = {
+  exact: { help: 'assume no later client writes, so every difference is a missing write' },
+  with: {
+    value: 'DIR',
+    help: 'compare with a directory from "vivarium restore --to" instead of an ensemble',
+  },
+  ...CONNECTION_FLAGS,
+} as const;
+
+export const COMPARE: Declaration = {
+  summary: 'list znodes in a backup or data directory that a running ensemble is missing',
+  usage: ['compare SOURCE… --connect HOST:PORT,…'],
+  description: `Lists writes that are in SOURCE but missing from a running ensemble. This command is read-only.
+SOURCE is a backup, a backup directory, or a member's data directory (DATA or DATA,LOGS), even a corrupt one.
+It compares values, ACLs and sequence counters, and ignores ephemeral znodes. Znodes that clients may have written
+or deleted since then are listed as changed.`,
+  flags: FLAGS,
+  notes: `Exit codes: 0 nothing is missing; 1 something is missing or could not be compared; 2 invalid arguments;
+3 inconclusive because znodes have changed, or an ACL or a sequence counter is hidden.`,
+  syntax: 'operands',
+};

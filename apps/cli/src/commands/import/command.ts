@@ -1,0 +1,40 @@
+import { CHOSEN_FORMATS } from '@vivarium/contract';
+import type { Declaration } from '../../flags/command.ts';
+import { JSON_FLAG } from '../../flags/flag.ts';
+import { TARGET_FLAGS } from '../../flags/target-flags.ts';
+import { WRITE_FLAGS } from '../../flags/write-flags.ts';
+
+export const FLAGS = {
+  target: { value: 'PATH', help: "znode whose children are the directory's contents" },
+  prune: { help: 'also delete znodes that no SOURCE has' },
+  diff: { help: 'show values in the plan, except masked values and known secrets' },
+  check: {
+    help: 'show only the plan, and exit with 4 if anything would change, or else with 3 if a value could not be compared',
+  },
+  ...WRITE_FLAGS,
+  'allow-broken': { help: 'replace valid values even if the new ones have syntax errors' },
+  reason: { value: 'TEXT', help: 'reason for the audit log (default: that of --unlock)' },
+  ticket: { value: 'ID', help: 'ticket for the audit log' },
+  'keep-line-breaks': {
+    help: 'store the final line break of a one-line file even if the value that it replaces has none',
+  },
+  format: { value: 'NAME', choices: CHOSEN_FORMATS, help: `format of a file: ${CHOSEN_FORMATS.join(', ')}` },
+  profile: { value: 'NAME', help: 'Spring profile to import' },
+  encoding: { choices: ['gbk', 'latin1'], help: 'encoding of a file that is not Unicode' },
+  header: { help: 'skip the first row of a table' },
+  ...JSON_FLAG,
+  ...TARGET_FLAGS,
+} as const;
+
+export const IMPORT: Declaration = {
+  summary: 'create, update and optionally delete znodes to match a directory or file',
+  usage: [
+    'import SOURCE… --target PATH --connect HOST:PORT,… [options]',
+    'import SOURCE… --target PATH --url URL --ensemble NAME [options]',
+  ],
+  description: `Creates and updates znodes from a directory or file, after showing the plan and asking for the target's name.
+With several sources, later ones override earlier ones by path.`,
+  flags: FLAGS,
+  syntax: 'operands',
+  interrupted: 'interrupted; nothing was written',
+};
