@@ -5,18 +5,18 @@ import { Button } from '../../shared/ui/controls/button.tsx';
 import { copyText } from '../../shared/ui/output/copy.ts';
 import { linkTo } from './election-list.tsx';
 import { useFailoverTexts } from './en.ts';
-import { type IncidentStory, incidentMarkdown } from './incident-markdown.ts';
+import { type IncidentDescription, incidentMarkdown } from './incident-markdown.ts';
 import type { IncidentTime } from './incident-time.ts';
 import { useOutageClients } from './use-outage-clients.ts';
 
 interface CopyIncidentProps {
   readonly label: string;
   readonly time: IncidentTime;
-  readonly story: IncidentStory;
+  readonly description: IncidentDescription;
 }
 
 /** Copies the shown incident as Markdown. */
-export function CopyIncident({ label, time, story }: CopyIncidentProps) {
+export function CopyIncident({ label, time, description }: CopyIncidentProps) {
   const texts = useFeedLineTexts();
   const tFailover = useFailoverTexts();
   const router = useRouter();
@@ -24,7 +24,7 @@ export function CopyIncident({ label, time, story }: CopyIncidentProps) {
   const copy = (): void => {
     if (clients === undefined) return;
     const link = new URL(router.buildLocation(linkTo(time.id)).publicHref, location.href).href;
-    const markdown = incidentMarkdown({ label, ...story, clients, link }, texts, tFailover);
+    const markdown = incidentMarkdown({ label, ...description, clients, link }, texts, tFailover);
     void copyText(markdown, tFailover('markdown.copied'));
   };
   return (

@@ -24,7 +24,7 @@ import { explain } from './explanation.ts';
 import { ExplanationPane } from './explanation-pane.tsx';
 import css from './failover.module.css';
 import { FailoverHeading } from './heading.tsx';
-import { electionStory, outageStory } from './incident-markdown.ts';
+import { describeElection, describeOutage } from './incident-markdown.ts';
 import { timeOfElection, timeOfOutage } from './incident-time.ts';
 import { laterOutageMs } from './outages.ts';
 import { type OpenedRecording, PageTools } from './page-tools.tsx';
@@ -133,10 +133,10 @@ export function FailoverView(props: FailoverViewProps) {
   // A file has no activity, and the first election of an ensemble interrupts nothing.
   const election = fileName === undefined && summary?.cause.kind !== 'started' ? view : undefined;
   const incident = outage
-    ? { time: timeOfOutage(outage), story: outageStory(outage, t, tFailover) }
+    ? { time: timeOfOutage(outage), description: describeOutage(outage, t, tFailover) }
     : election && {
         time: timeOfElection(election.summary),
-        story: electionStory(election, steps, laterMs, t, tFailover),
+        description: describeElection(election, steps, laterMs, t, tFailover),
       };
   return (
     <>

@@ -12,27 +12,27 @@ import type { FailoverTranslate } from './en.ts';
 import type { ElectionStep } from './explanation.ts';
 
 /** The parts of the Markdown that describe an election or a member's outage. */
-export interface IncidentStory {
+export interface IncidentDescription {
   readonly summary: string;
   readonly timeline: readonly string[];
   /** When a later outage began that this record does not describe; null if there is none. */
   readonly laterOutageMs: number | null;
 }
 
-export interface Incident extends IncidentStory {
+export interface Incident extends IncidentDescription {
   /** The name of the ensemble. */
   readonly label: string;
   readonly clients: OutageClients;
   readonly link: string;
 }
 
-export function electionStory(
+export function describeElection(
   view: FailoverView,
   steps: readonly ElectionStep[],
   laterOutageMs: number | null,
   t: FeedTexts['t'],
   tFailover: FailoverTranslate,
-): IncidentStory {
+): IncidentDescription {
   const { summary } = view;
   const took = outageText(summary, t);
   const what = t('failover.heading', { what: causeSentence(summary, namesOf(view), t) });
@@ -49,11 +49,11 @@ export function electionStory(
   };
 }
 
-export function outageStory(
+export function describeOutage(
   outage: MemberOutage,
   t: FeedTexts['t'],
   tFailover: FailoverTranslate,
-): IncidentStory {
+): IncidentDescription {
   const { text, detail } = outageRow(outage, { t, tFailover });
   return { summary: detail === '' ? text : `${text} · ${detail}`, timeline: [], laterOutageMs: null };
 }

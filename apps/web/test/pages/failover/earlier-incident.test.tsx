@@ -24,7 +24,7 @@ it.each([90_000, null])(
       <CopyIncident
         label="prod"
         time={timeOfElection(whole.summary)}
-        story={{ summary: '', timeline: [], laterOutageMs: laterMs }}
+        description={{ summary: '', timeline: [], laterOutageMs: laterMs }}
       />,
       'failover',
     );
