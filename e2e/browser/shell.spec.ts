@@ -171,7 +171,7 @@ test('a shell command for a protected path requires typing the prefix @release',
   await other.create('/zookeeper/quota/mine');
   await vivarium.open(page, SHELL);
   await type(page, 'delete /zookeeper/quota/mine');
-  await expect(last(page).getByTestId('confirmation')).toContainText('protected prefix');
+  await expect(last(page).getByTestId('confirmation')).toContainText('below /zookeeper is protected');
   expect(await other.exists('/zookeeper/quota/mine')).not.toBeNull();
   await last(page).getByLabel('Type /zookeeper to confirm').fill('/zookeeper');
   await last(page).getByRole('button', { name: 'Run' }).click();

@@ -49,7 +49,6 @@ export { explainAccess } from './team/explain-access.ts';
 export { readTeamFile } from './team/team-file.ts';
 export { clientTree } from './tree/client-tree.ts';
 export { bulkReader } from './tree/tree-reader.ts';
-export { protectingPrefix } from './writes/guard/safe-mode.ts';
 export { countOf } from './writes/jobs/job-counts.ts';
 export { edgeNotes, reasonOf, WARNINGS, warningLines, withConfirmedPath } from './writes/plans/plan-text.ts';
 export { type TerminalConsent, TerminalGuard } from './writes/shell/terminal-guard.ts';

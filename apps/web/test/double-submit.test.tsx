@@ -16,6 +16,7 @@ import { JobProgress } from '../src/shared/jobs/job-progress.tsx';
 import { setAclDraft } from '../src/shared/stores/acl-drafts.ts';
 import { streamStore } from '../src/shared/stores/stream-store.ts';
 import { ensemble } from './pages/ensemble/members.ts';
+import { impactOf } from './shared/impact/impact-of.ts';
 import { heldJob } from './shared/jobs/held-job.ts';
 
 const guard: GuardView = { connection: 'local', mode: 'open', unlockedUntilMs: null, prefixes: [] };
@@ -52,7 +53,7 @@ beforeEach(() => {
   requests = [];
   vi.stubGlobal('fetch', (url: string) =>
     url.includes('/applications/meaning')
-      ? Promise.resolve(Response.json({ own: null, below: [] }))
+      ? Promise.resolve(Response.json(impactOf()))
       : new Promise((answer) => requests.push({ url, answer })),
   );
   streamStore.set({ ...initial, link: { state: 'live' }, ensemble: ensemble(), guard });

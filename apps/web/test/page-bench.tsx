@@ -7,7 +7,7 @@ import {
   RouterProvider,
 } from '@tanstack/react-router';
 import { act, cleanup, fireEvent, render, screen } from '@testing-library/react';
-import { FAULT_TEXTS, type Fault, type GuardView } from '@vivarium/contract';
+import { CONFIRMATIONS, FAULT_TEXTS, type Fault, type GuardView } from '@vivarium/contract';
 import type { ReactNode } from 'react';
 import { onTestFinished, vi } from 'vitest';
 import { savingDrafts } from '../src/pages/tree/save/save-state.ts';
@@ -19,6 +19,7 @@ import { releaseClosedNodes } from '../src/shared/stores/node-query.ts';
 import { type StreamState, streamStore } from '../src/shared/stores/stream-store.ts';
 import { toast } from '../src/shared/ui/overlays/toast.ts';
 import { ensemble } from './pages/ensemble/members.ts';
+import { impactOf } from './shared/impact/impact-of.ts';
 
 export const OPEN: GuardView = { connection: 'local', mode: 'open', unlockedUntilMs: null, prefixes: [] };
 const PAGES = [
@@ -56,7 +57,8 @@ export function report(facts: Partial<StreamState>): void {
 }
 
 export function refusal(code: keyof typeof FAULT_TEXTS, more: Partial<Fault> = {}): Response {
-  return Response.json({ code, ...FAULT_TEXTS[code], ...more }, { status: 409 });
+  const confirmations = code in CONFIRMATIONS ? [{ code, names: more.about?.split(', ') ?? [] }] : undefined;
+  return Response.json({ code, ...FAULT_TEXTS[code], confirmations, ...more }, { status: 409 });
 }
 
 /** Shows a part of the page with fake timers and a fake server, until the end of the test. */
@@ -66,7 +68,7 @@ export class PageBench {
   readonly posts: [route: string, body: unknown][] = [];
   /** Answers by route, as JSON or as a `Response`. Other requests stay pending. */
   readonly answers: Record<string, (query: URLSearchParams) => unknown> = {
-    '/applications/meaning': () => ({ own: null, below: [] }),
+    '/applications/meaning': () => impactOf(),
     '/undo/forecast': () => ({ warning: null }),
   };
   readonly #history = createMemoryHistory();

@@ -1,13 +1,16 @@
 import {
+  CONFIRMATIONS,
+  type Confirmation,
   FAULT_TEXTS,
   type Fault,
   type FaultCode,
+  type FaultDetails,
   isOwnDeadline,
   LIMIT_TEXTS,
   type Limit,
   limitText,
-  type NodeView,
   OWN_DEADLINE_TEXT,
+  type Right,
   uploadMeaning,
 } from '@vivarium/contract';
 
@@ -23,11 +26,7 @@ export class FaultError extends Error {
   }
 }
 
-/** Optional details of an error response: the znode's current state, or the name of what the error is about. */
-export interface FaultFacts {
-  readonly current?: NodeView;
-  readonly about?: string;
-}
+export type FaultFacts = Pick<Fault, 'current' | 'about' | 'details' | 'confirmations'>;
 
 export function faultOf(code: FaultCode, facts: FaultFacts = {}): Fault {
   const general = isOwnDeadline({ code, ...facts }) ? OWN_DEADLINE_TEXT : FAULT_TEXTS[code];
@@ -43,7 +42,28 @@ export function apiError(code: FaultCode, facts: FaultFacts = {}): FaultError {
 
 /** Creates the error TOO_LARGE for one limit. `words` fill the gaps in the limit's text. */
 export function tooLarge(limit: Limit, ...words: readonly (string | number)[]): FaultError {
-  return apiError('TOO_LARGE', { about: [limit, ...words].join(' ') });
+  const values = words.map(String);
+  return apiError('TOO_LARGE', { about: [limit, ...values].join(' '), details: { kind: limit, values } });
+}
+
+export function noRight(right: Right, code: 'NO_RIGHT' | 'LOCKED' = 'NO_RIGHT'): FaultError {
+  return apiError(code, { about: right, details: { right } });
+}
+
+/** Creates the error BAD_UPLOAD for one kind of problem. */
+export function badUpload(
+  kind: string,
+  more: Pick<FaultDetails, 'line' | 'cause' | 'values'> = {},
+): FaultError {
+  const parts = [kind, more.line, more.cause, more.values?.join(',')];
+  const about = parts.filter((part) => part !== undefined).join(' ');
+  return apiError('BAD_UPLOAD', { about, details: { kind, ...more } });
+}
+
+/** Creates the refusal of a write that lacks these confirmations. */
+export function unconfirmed(first: Confirmation, ...others: Confirmation[]): FaultError {
+  const about = first.names.length === 0 ? {} : { about: first.names.join(', ') };
+  return apiError(first.code, { ...about, confirmations: [first, ...others] });
 }
 
 const STATUS = new Map<string, number>([
@@ -82,9 +102,7 @@ const STATUS = new Map<string, number>([
   ['TOO_MANY_JOBS', 429],
   ['SLOW_DOWN', 429],
   ['LOCKED', 423],
-  ['REVIEW_NEEDED', 428],
   ['REASON_SHORT', 428],
-  ['REASON_NEEDED', 428],
   ['SUBTREE_BY_JOB', 403],
   ['OTHERS_LOGIN', 403],
   ['ROOT_UNDELETABLE', 400],
@@ -93,19 +111,7 @@ const STATUS = new Map<string, number>([
   ['AUTHOR_LOCKED', 409],
   ['OWN_PLAN', 403],
   ['PERSON_NEEDED', 403],
-  ['PROTECTED', 428],
-  ['LOCKS_EVERYBODY', 428],
-  ['LOCKS_DASHBOARD', 428],
-  ['KEEPER_DROPS_ACL', 428],
-  ['LIMIT_UNKNOWN', 428],
-  ['UNMASKS', 428],
-  ['HARMS_APPLICATION', 428],
-  ['IRREVERSIBLE', 428],
-  ['OVERWRITES_MASKED', 428],
-  ['WRONG_NAME', 428],
-  ['EPHEMERALS_INSIDE', 428],
   ['MOVE_EPHEMERAL', 409],
-  ['MOVE_LOSES', 428],
   ['NO_SUCH_SESSION', 404],
   ['NOT_OUR_SESSION', 409],
   ['BAD_UPLOAD', 400],
@@ -128,7 +134,7 @@ const STATUS = new Map<string, number>([
 /** Temporary ZooKeeper errors map to 503, unknown codes to 409. */
 function statusOf(code: string): number {
   if (isUnavailable(code)) return 503;
-  return STATUS.get(code) ?? 409;
+  return Object.hasOwn(CONFIRMATIONS, code) ? 428 : (STATUS.get(code) ?? 409);
 }
 
 function isUnavailable(code: string): boolean {

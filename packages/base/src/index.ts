@@ -1,4 +1,4 @@
-export { apiError, FaultError, faultOf, tooLarge } from './faults.ts';
+export { apiError, badUpload, FaultError, faultOf, noRight, tooLarge, unconfirmed } from './faults.ts';
 export { inParallel } from './in-parallel.ts';
 export { isNewer, type JsonObject, parseObject } from './json.ts';
 export {

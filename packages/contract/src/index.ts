@@ -50,6 +50,7 @@ export * from './tree/outline-node.ts';
 export * from './tree/quota.ts';
 export * from './tree/search.ts';
 export * from './tree/sequence-counter.ts';
+export * from './writes/confirmations.ts';
 export * from './writes/guard.ts';
 export * from './writes/shell.ts';
 export * from './writes/write.ts';

@@ -3,7 +3,7 @@ import { ZooKeeperError } from '@vivarium/client';
 import { FAULT_TEXTS, type FaultCode } from '@vivarium/contract';
 import { StartError } from '@vivarium/host';
 
-export { apiError, FaultError, faultOf, tooLarge } from '@vivarium/base';
+export { apiError, badUpload, FaultError, faultOf, noRight, tooLarge, unconfirmed } from '@vivarium/base';
 
 /** A stored file cannot be used. The message is for the operator; the response to a request is `refusal`. */
 export class StoredFileError extends StartError {

@@ -1,10 +1,9 @@
-import { type Fault, type Right, right } from '@vivarium/contract';
+import type { Fault } from '@vivarium/contract';
 import type { FastifyRequest } from 'fastify';
 import { isAllowed } from '../auth/access/access-rules.ts';
 import { helpersFor, pathOf } from '../auth/access/explain.ts';
 import type { PeopleStore } from '../auth/access/people.ts';
 import { roleFor } from '../auth/access/roles.ts';
-import { matchesSchema } from '../base/matches-schema.ts';
 import type { TeamSettings } from '../base/team-settings.ts';
 
 const BACKUP_NEXT = 'Ask your Vivarium administrator for an access rule with “backups: true”.';
@@ -16,10 +15,9 @@ export function explainRefusal(
   request: FastifyRequest,
   fault: Fault,
 ): Fault {
-  const isAboutRight = ['NO_RIGHT', 'LOCKED'].includes(fault.code) && matchesSchema(right, fault.about);
-  if (!isAboutRight || team === null || people === null || request.principal?.person === undefined)
+  const wanted = fault.details?.right;
+  if (wanted === undefined || team === null || people === null || request.principal?.person === undefined)
     return fault;
-  const wanted = fault.about as Right;
   const { person } = request.principal;
   const paths = pathsIn(request);
   const refused = paths.find((path) => !isAllowed(team.current(), person, wanted, ensemble, path));

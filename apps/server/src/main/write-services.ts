@@ -5,7 +5,6 @@ import { movedPath } from '@vivarium/jute';
 import { maySeeHashes, withShownAcl } from '../auth/access/acl-hashes.ts';
 import { maskPredicateFor } from '../auth/access/masks.ts';
 import { withPastRules } from '../auth/access/past-rules.ts';
-import { protectedBelow } from '../base/chroot.ts';
 import { ApplicationOwners } from '../features/applications/ownership/application-owners.ts';
 import { EnclosingApplication } from '../features/applications/ownership/enclosing-application.ts';
 import { approvalEvent } from '../health/alerts/events.ts';
@@ -107,7 +106,7 @@ export async function openGuard(
     flag: flags.safeMode,
     rules,
     may,
-    prefixes: protectedBelow(state.root, declaredPrefixes),
+    prefixes: declaredPrefixes,
     check: options.watched.check ?? null,
     shareLock: options.shareLock,
     wallMs,
@@ -131,7 +130,7 @@ export async function openGuard(
   const enclosing = new EnclosingApplication(clients, wallMs);
   return {
     writes,
-    permitHarm: harmCheck(writes, applications, enclosing),
+    findHarm: harmCheck(applications, enclosing),
     enclosing,
     unmatched,
     configWarnings: [...new Set([...(flags.configWarnings ?? []), ...(options.configWarnings ?? [])])],
@@ -167,7 +166,7 @@ export async function openJobs(
     past: Pick<HistoryServices['past'], 'treeAt'>;
   },
 ) {
-  const { writes, permitHarm, enclosing, undo, missing, identity, quotas, moves, comparable, listings } =
+  const { writes, findHarm, enclosing, undo, missing, identity, quotas, moves, comparable, listings } =
     deps;
   const { stack, hub, source, state, connection, audit, aliases, may, rules, wallMs, log } = context;
   const { client, tree } = source.writer;
@@ -251,7 +250,7 @@ export async function openJobs(
     adoptPlan: (job) => planFor(job, jobContextOf(jobs)),
     ensembleHandles,
     pastAt: past.treeAt,
-    permitHarm,
+    findHarm,
     requestedChangeOf: (spec) => requestedChangeOf({ jobs, listings }, spec),
     checkPlanned: (spec, resumedId) => checkPlanned(jobContextOf(jobs), spec, resumedId),
   });

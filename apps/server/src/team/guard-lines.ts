@@ -11,7 +11,7 @@ import { seenFrom } from '../base/chroot.ts';
 import { isCoveredBy } from '../base/mask-pattern.ts';
 import { NO_TWINS } from '../base/team-settings.ts';
 import type { ResolvedEnsemble } from '../source/connection/resolve-ensemble.ts';
-import { ALWAYS_PROTECTED } from '../writes/guard/always-protected.ts';
+import { protectedPaths } from '../writes/guard/always-protected.ts';
 import { modeInFile } from '../writes/guard/decide-mode.ts';
 
 /** Returns the guards that the configuration puts on an ensemble, as lines for a terminal. */
@@ -25,7 +25,7 @@ export function guardLines(team: DeclaredTeam, ensemble: ResolvedEnsemble): stri
   const rows = {
     'Safe mode': least === null ? `${mode}, unless changed in the dashboard` : `${mode} (${least.setting})`,
     Chroot: chroot ?? 'none',
-    Protected: listed([ALWAYS_PROTECTED, ...writes.protect, ...twins.protect.map(withChroot)]),
+    Protected: listed(protectedPaths('/', writes.protect, twins.protect.map(withChroot))),
     Masked: [listed(masks), maskSecrets ? 'application secrets' : ''].filter(Boolean).join(', ') || 'nothing',
     ...(visible !== null && { Visible: visible }),
     Reason: writes.isReasonRequired ? 'required' : 'optional',

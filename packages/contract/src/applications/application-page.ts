@@ -1,5 +1,6 @@
 import Type, { type Static } from 'typebox';
 import { presentOrPast } from '../activity/past.ts';
+import { confirmationList } from '../faults/fault.ts';
 import { finding } from '../health/health.ts';
 import { localText } from '../local-text.ts';
 import { noExtraKeys, orNull, wallMs, znodePath } from '../scalars.ts';
@@ -200,7 +201,7 @@ const znodeMeaning = Type.Object(
 );
 export type ZnodeMeaning = Static<typeof znodeMeaning>;
 
-export const znodeMeanings = Type.Object(
+const znodeMeanings = Type.Object(
   {
     /** Null if no application is known to own the znode. */
     own: orNull(znodeMeaning),
@@ -210,3 +211,13 @@ export const znodeMeanings = Type.Object(
   noExtraKeys,
 );
 export type ZnodeMeanings = Static<typeof znodeMeanings>;
+
+export const znodeImpact = Type.Object(
+  {
+    ...znodeMeanings.properties,
+    /** The confirmations that each kind of change needs because of these applications. */
+    confirmations: Type.Record(Type.Enum(['delete', 'save', 'acl', 'aclBelow']), confirmationList),
+  },
+  noExtraKeys,
+);
+export type ZnodeImpact = Static<typeof znodeImpact>;

@@ -39,6 +39,14 @@ export const GUARD_FAULT_TEXTS = {
     meaning: 'Nothing was written because this change may harm the application that owns {about}.',
     next: 'Use the application’s own tools, or confirm anyway. Scripts confirm with guard.harmful.',
   },
+  BREAKS_SYNTAX: {
+    meaning: 'The import would replace a valid value with one that has a syntax error.',
+    next: 'Fix the source. To import it anyway, send guard.allowBroken.',
+  },
+  ADDS_CONFLICT_MARKER: {
+    meaning: 'The import would write a Git conflict marker to a value.',
+    next: 'Resolve the conflict. To import it anyway, send guard.allowBroken.',
+  },
   IRREVERSIBLE: {
     meaning: 'The command was not run because its write to {about} could not be undone.',
     next: 'To run it anyway, send guard.irreversible.',

@@ -1,10 +1,7 @@
 import type { Fault } from './fault.ts';
 import type { FaultText } from './fault-text.ts';
 
-/**
- * The limits that the error TOO_LARGE names. Its `about` is the name of the limit, followed by the words that replace
- * `{1}` and `{2}`, such as `FIELD_LENGTH guard.reason 500`.
- */
+/** The limits that the error TOO_LARGE names. The `values` in its details replace `{1}` and `{2}`. */
 export const LIMIT_TEXTS = {
   DATA_BYTES: {
     meaning:
@@ -93,13 +90,11 @@ export type Limit = keyof typeof LIMIT_TEXTS;
 /** Returns the text for the limit that an error names, in the language of `texts`; null if it names none. */
 export function limitText(
   texts: Readonly<Record<Limit, FaultText>>,
-  { code, about = '' }: Pick<Fault, 'code' | 'about'>,
+  { code, details: { kind = '', values = [] } = {} }: Pick<Fault, 'code' | 'details'>,
 ): FaultText | null {
-  const words = about.split(' ');
-  const [name = ''] = words;
-  if (code !== 'TOO_LARGE' || !Object.hasOwn(texts, name)) return null;
-  const { meaning, next } = texts[name as Limit];
+  if (code !== 'TOO_LARGE' || !Object.hasOwn(texts, kind)) return null;
+  const { meaning, next } = texts[kind as Limit];
   const word = (_: string, at: string): string =>
-    (words[Number(at)] ?? '').replace(/^\d+$/, (digits) => Number(digits).toLocaleString('en'));
+    (values[Number(at) - 1] ?? '').replace(/^\d+$/, (digits) => Number(digits).toLocaleString('en'));
   return { meaning: meaning.replace(/\{(\d)\}/g, word), next };
 }

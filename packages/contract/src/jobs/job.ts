@@ -1,5 +1,5 @@
 import Type, { type Static } from 'typebox';
-import { fault } from '../faults/fault.ts';
+import { confirmationList, fault } from '../faults/fault.ts';
 import { REASON_MIN, type ReadOnlyJob } from '../limits.ts';
 import { noExtraKeys, orNull, wallMs, znodePath } from '../scalars.ts';
 import { aclView } from '../tree/node.ts';
@@ -176,6 +176,8 @@ export const jobView = Type.Object(
     holdsBack: Type.Optional(Type.Union([Type.Literal('latency'), Type.Literal('limit')])),
     /** The members whose `jute.maxbuffer` is unknown, if the job plans or makes a write above its default. */
     uncheckedMembers: Type.Optional(Type.Array(Type.String())),
+    /** For a finished preview: the confirmations that its plan needs, if any. The job's request may need more. */
+    confirmations: Type.Optional(confirmationList),
     /** Whether the job or its preview has read or compared a masked value. Absent in the jobs of earlier releases. */
     usesMasked: Type.Optional(Type.Boolean()),
     /** Present only while the job waits for approval. */

@@ -8,7 +8,6 @@ const countOf = (count: string | number | undefined, noun: string): string =>
   `${Number(count).toLocaleString('en-US')} ${noun}${Number(count) === 1 ? '' : 's'}`;
 const AS_PROPERTIES =
   'If this is a Java properties file, choose Properties under “Read as”, or pass --format properties.';
-const listOf = (names: string | number | undefined): string => String(names).replaceAll(',', ', ');
 
 /**
  * Why an import rejects or converts a line (`finding`), a file in an archive (`entry`) or a whole file (`file`, and `cause` for
@@ -87,8 +86,8 @@ export const UPLOAD_TEXTS = {
   'file.LIST': ({ line }) =>
     `Line ${line}: the file is a list of records or values, or has several JSON documents, which cannot be imported. Use one object of names and values, such as {"db/host": "db1"}.`,
   'file.PROFILE': ({ name }) =>
-    `The file has Spring profiles, but does not determine which one to import. Choose one: ${listOf(name)}.`,
-  'file.UNKNOWN_PROFILE': ({ name }) => `The file has no such Spring profile. Choose one: ${listOf(name)}.`,
+    `The file has Spring profiles, but does not determine which one to import. Choose one: ${name}.`,
+  'file.UNKNOWN_PROFILE': ({ name }) => `The file has no such Spring profile. Choose one: ${name}.`,
   'file.NO_PROFILES': 'A profile was chosen, but the file has no Spring profiles.',
   'file.NOT_GBK': ({ line }) => `Line ${line} is not valid GBK. Choose Latin-1, or save the file as UTF-8.`,
   'file.NOT_UTF16': ({ line }) => `Line ${line} is not valid UTF-16. Save the file as UTF-8.`,
@@ -100,7 +99,7 @@ export const UPLOAD_TEXTS = {
   'file.EMPTY': 'The file contains no znodes. It is empty or contains only comments or hidden files.',
   'file.GZIP': 'The gzip file is corrupt.',
   'file.UNFILLED': ({ line, name }) =>
-    `This looks like an unfilled template (line ${line}). Import the file that your deployment tool generates from it. To keep the placeholders as text, choose the format under “Read as”, or pass --format ${String(name).split(' ')[1]}.`,
+    `This looks like an unfilled template (line ${line}). Import the file that your deployment tool generates from it. To keep the placeholders as text, choose the format under “Read as”, or pass --format ${name}.`,
   'file.ZIP': 'The ZIP archive is corrupt or incomplete. Copy or create the archive again.',
   'file.ZIP_PASSWORD':
     'The ZIP archive is encrypted. Extract it with its password, then choose the directory.',
@@ -187,29 +186,28 @@ export const UPLOAD_TEXTS = {
 } satisfies Record<string, Message>;
 
 type UploadTextKey = keyof typeof UPLOAD_TEXTS;
-type UploadFault = Pick<Fault, 'code' | 'about'>;
+type UploadFault = Pick<Fault, 'code' | 'details'>;
 
 export interface UploadCause {
   readonly key: UploadTextKey;
-  readonly values: { readonly line: string; readonly name: string; readonly about: string };
+  readonly values: { readonly line: number; readonly name: string; readonly about: string };
 }
 
-/** Finds the text for the cause in the `about` of a BAD_UPLOAD; null if there is none. */
-export function uploadCause({ code, about }: UploadFault): UploadCause | null {
-  if (code !== 'BAD_UPLOAD' || about === undefined) return null;
-  const [kind = '', line = '1', cause] = about.split(' ');
-  const keys = [`file.${kind}`, `${line === '0' ? 'entry' : 'finding'}.${kind}`];
+/** Finds the text for the cause of a BAD_UPLOAD; null if there is none. */
+export function uploadCause({ code, details = {} }: UploadFault): UploadCause | null {
+  if (code !== 'BAD_UPLOAD') return null;
+  const { kind, line = 1, cause, values = [] } = details;
+  const keys = [`file.${kind}`, `${line === 0 ? 'entry' : 'finding'}.${kind}`];
   if (kind === 'SYNTAX') keys.unshift(`cause.${cause}`);
   const key = keys.find((each): each is UploadTextKey => Object.hasOwn(UPLOAD_TEXTS, each));
-  return key === undefined ? null : { key, values: { line, name: about.slice(kind.length + 1), about: '/' } };
+  return key === undefined ? null : { key, values: { line, name: values.join(', '), about: '/' } };
 }
 
 /** Says in English why a file was rejected; null if the error has no known cause. */
 export function uploadMeaning(fault: UploadFault): string | null {
   // The page never gets this one, because it lets the server guess the encoding.
-  const [kind, line] = fault.about?.split(' ') ?? [];
-  if (fault.code === 'BAD_UPLOAD' && kind === 'ENCODING')
-    return `Line ${line} is not UTF-8. Save the file as UTF-8, or set the encoding parameter.`;
+  if (fault.details?.kind === 'ENCODING')
+    return `Line ${fault.details.line} is not UTF-8. Save the file as UTF-8, or set the encoding parameter.`;
   const cause = uploadCause(fault);
   if (cause === null) return null;
   const message: Message = UPLOAD_TEXTS[cause.key];

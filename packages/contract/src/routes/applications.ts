@@ -9,7 +9,7 @@ import {
   processRows,
   unforgetBody,
   unitRows,
-  znodeMeanings,
+  znodeImpact,
 } from '../applications/application-page.ts';
 import { applicationList } from '../applications/applications.ts';
 import type { RouteTable } from './route.ts';
@@ -26,7 +26,7 @@ export const applicationsRoutes = {
   'GET /api/applications/processes': { right: 'view', query: applicationRowsQuery, response: processRows },
   'GET /api/applications/units': { right: 'view', query: applicationRowsQuery, response: unitRows },
   'GET /api/applications/backlogs': { right: 'view', query: applicationRowsQuery, response: backlogRows },
-  'GET /api/applications/meaning': { right: 'view', query: meaningQuery, response: znodeMeanings },
+  'GET /api/applications/meaning': { right: 'view', query: meaningQuery, response: znodeImpact },
   'POST /api/applications/forget': { right: 'operate', body: forgetBody, response: applicationDetails },
   'POST /api/applications/unforget': { right: 'operate', body: unforgetBody, response: unforgetBody },
 } satisfies RouteTable;

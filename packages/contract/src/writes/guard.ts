@@ -53,6 +53,8 @@ export const writeGuard = Type.Object(
      * reads such a value gets empty data, and would write back what it made of that.
      */
     overwriteMasked: Type.Optional(Type.Boolean()),
+    /** Confirms an import that would otherwise fail with BREAKS_SYNTAX or ADDS_CONFLICT_MARKER. */
+    allowBroken: Type.Optional(Type.Boolean()),
   },
   noExtraKeys,
 );

@@ -10,6 +10,7 @@ import {
   type JobItem,
   type JobView,
   type PlanRow,
+  protectingPrefix,
   type UploadResult,
   type WriteGuard,
 } from '@vivarium/contract';
@@ -21,7 +22,6 @@ import {
   explainFullDisk,
   FaultError,
   placeBelow,
-  protectingPrefix,
   warningLines,
   withConfirmedPath,
 } from '@vivarium/server';
@@ -311,6 +311,7 @@ function requestOf({ job: preview, target }: Preview, options: ImportOptions): I
     ...options.guard,
     reviewed: true,
     uncheckedMembers,
+    allowBroken: options.allowsBroken,
   };
   return { plan: preview.id, overwrite: true, typedName: nameOf(target) || '/', guard };
 }

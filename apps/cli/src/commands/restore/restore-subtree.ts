@@ -1,7 +1,7 @@
 import { tmpdir } from 'node:os';
 import { resolve } from 'node:path';
 import { findPoint, pointLines, type RestoreSource, warningLines } from '@vivarium/backups';
-import { backupMoment, type JobResult, type JobView, type WriteGuard } from '@vivarium/contract';
+import { backupMoment, type JobResult, type JobView, protectingPrefix, type WriteGuard } from '@vivarium/contract';
 import { StartError } from '@vivarium/host';
 import { movedPath, nameOf } from '@vivarium/jute';
 import { CloseStack, DEFAULT_DATA_DIR, omitUnset, openScratch } from '@vivarium/platform';
@@ -11,7 +11,6 @@ import {
   FaultError,
   markOf,
   openDataFolder,
-  protectingPrefix,
   stagePoint,
   withConfirmedPath,
 } from '@vivarium/server';

@@ -1,7 +1,7 @@
 import type { DeclaredEnsemble } from '@vivarium/config';
 import type { JobView } from '@vivarium/contract';
 import type { Author } from '../../base/author.ts';
-import { apiError } from '../../base/faults.ts';
+import { noRight } from '../../base/faults.ts';
 import type { EnsembleAuthorizer, Principal } from '../../base/principal.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import type { MaskPredicate } from '../../tree/masked-tree.ts';
@@ -135,7 +135,7 @@ export function maskPredicateFor(
  */
 export function permitReveal(deps: MaskDeps, path: string, principal: Principal): boolean {
   if (!deps.rules().isMasked(path)) return false;
-  if (!deps.may(principal, 'reveal')) throw apiError('NO_RIGHT', { about: 'reveal' });
+  if (!deps.may(principal, 'reveal')) throw noRight('reveal');
   return true;
 }
 
@@ -155,5 +155,5 @@ export function maySeeFindings(
 
 /** @throws NO_RIGHT unless `isAllowed`, naming the right `reveal` */
 export function requireReveal(isAllowed: boolean): void {
-  if (!isAllowed) throw apiError('NO_RIGHT', { about: 'reveal' });
+  if (!isAllowed) throw noRight('reveal');
 }

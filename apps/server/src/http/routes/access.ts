@@ -3,7 +3,7 @@ import { getAccessRules, isAllowed } from '../../auth/access/access-rules.ts';
 import { explainDecision, rowsOf, whoIs } from '../../auth/access/explain.ts';
 import type { PeopleStore } from '../../auth/access/people.ts';
 import type { TeamLogin } from '../../auth/login/team-login.ts';
-import { apiError } from '../../base/faults.ts';
+import { noRight } from '../../base/faults.ts';
 import type { EnsembleAuthorizer, Person } from '../../base/principal.ts';
 import type { TeamSettings } from '../../base/team-settings.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
@@ -28,8 +28,7 @@ export const accessRoutes = ({ team, people, login, may, audit }: AccessRouteDep
       if (team === null || people === null) return NO_LINES;
       const current = team.current();
       const isAdmin = may(principal, 'admin');
-      if (query.who !== undefined && query.who !== reader?.id && !isAdmin)
-        throw apiError('NO_RIGHT', { about: 'admin' });
+      if (query.who !== undefined && query.who !== reader?.id && !isAdmin) throw noRight('admin');
       const requested: Person | undefined =
         query.who === undefined || query.who === reader?.id
           ? reader

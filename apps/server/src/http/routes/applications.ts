@@ -4,6 +4,7 @@ import { backlogRows, processRows, unitRows } from '../../features/applications/
 import type { SessionPages } from '../../features/sessions/session-pages.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import type { SessionAliases } from '../../storage/session-aliases.ts';
+import { impactOf } from '../../writes/guard/harm-check.ts';
 import { authorOf } from './author-of.ts';
 import { implementRoutes, implementSomeRoutes, type Routes, type SomeHandlers } from './implement.ts';
 import { type ReadersDeps, readersAt } from './readers-at.ts';
@@ -33,8 +34,8 @@ function readingHandlers(deps: ReadingDeps) {
     },
     'GET /api/applications/units': async ({ query }) => unitRows(await stateOf(query), query),
     'GET /api/applications/backlogs': async ({ query }) => backlogRows(await stateOf(query), query),
-    'GET /api/applications/meaning': async ({ query }) =>
-      (await readersAt(deps, query.at)).applications.meanings(query.path),
+    'GET /api/applications/meaning': async ({ query: { path, at } }) =>
+      impactOf(path, await (await readersAt(deps, at)).applications.meanings(path)),
   } satisfies SomeHandlers<'applications'>;
 }
 

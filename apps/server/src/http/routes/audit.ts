@@ -4,7 +4,7 @@ import { type HashDeps, hiddenLoginsOf, maySeeHashes } from '../../auth/access/a
 import { maskPredicateFor } from '../../auth/access/masks.ts';
 import { withPastRules } from '../../auth/access/past-rules.ts';
 import type { EnsembleRules } from '../../auth/access/rules.ts';
-import { apiError } from '../../base/faults.ts';
+import { noRight } from '../../base/faults.ts';
 import type { Principal } from '../../base/principal.ts';
 import type { TeamSettings } from '../../base/team-settings.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
@@ -66,7 +66,7 @@ function limitsOf(
   { who, here }: AuditQuery,
 ): AuditSearch {
   const readsAll = may(principal, 'audit');
-  if (!readsAll && who !== undefined && who !== principal.who) throw apiError('NO_RIGHT', { about: 'audit' });
+  if (!readsAll && who !== undefined && who !== principal.who) throw noRight('audit');
   const own = readsAll ? {} : { who: principal.who };
   const { ensemble: name } = audit;
   if (name === null) return own;

@@ -1,9 +1,7 @@
-import { SELECTION_QUERY, TYPED_NAME_ABOVE } from '@vivarium/contract';
-import { nameOf } from '@vivarium/jute';
+import { SELECTION_QUERY } from '@vivarium/contract';
 import { apiError } from '../../base/faults.ts';
 import type { ListingCache } from '../../tree/listing/listings.ts';
-import { countsOf } from '../../writes/jobs/job-counts.ts';
-import type { JobRunner } from '../../writes/jobs/job-runner.ts';
+import type { JobRunner, Verify } from '../../writes/jobs/job-runner.ts';
 import { checkSelection } from '../../writes/jobs/selection.ts';
 import { selectedView } from '../../writes/plans/selected-plan.ts';
 import { implementRoutes, implementSomeRoutes, type Routes, type SomeHandlers } from './implement.ts';
@@ -50,20 +48,10 @@ export const childrenRoutes = (deps: ChildrenRouteDeps): Routes =>
       });
     },
     'POST /api/bulk/cleanup': async (request) => {
-      const { plan, typedName, ephemeralsToo, ticks, guard } = request.body;
+      const { plan, ticks, guard } = request.body;
       const preview = finishedPreview(deps.jobs, plan, 'cleanupPlan');
       const { path, query } = preview;
-      const verify = async (): Promise<void> => {
-        const counted = countsOf(await selectedView(deps.jobs, preview, ticks));
-        const name = path === '/' ? path : nameOf(path);
-        if (
-          (counted.get('delete') ?? 0) - (counted.get('remaining') ?? 0) > TYPED_NAME_ABOVE &&
-          typedName !== name
-        )
-          throw apiError('WRONG_NAME', { about: name });
-        if ((counted.get('ephemeral') ?? 0) > 0 && ephemeralsToo !== true)
-          throw apiError('EPHEMERALS_INSIDE');
-      };
+      const verify: Verify = async () => ({ plan: await selectedView(deps.jobs, preview, ticks) });
       return startJob(deps, request, 'cleanup', request.body, path, { query, guard, verify });
     },
   });

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import type { GuardBody } from '@vivarium/contract';
 import type { Author } from '../../base/author.ts';
-import { apiError } from '../../base/faults.ts';
+import { apiError, noRight } from '../../base/faults.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import type { TreeObservation } from '../../storage/state/tree-facts.ts';
 import { auditedChange } from '../../writes/guard/audited-change.ts';
@@ -25,7 +25,7 @@ export const guardRoutes = (deps: GuardRouteDeps): Routes =>
     'POST /api/guard': async (request, reply) => {
       const { principal, body } = request;
       const right = body.action === 'lock' ? 'edit' : 'unlock';
-      if (!deps.may(principal, right)) throw apiError('NO_RIGHT', { about: right });
+      if (!deps.may(principal, right)) throw noRight(right);
       const author = authorOf(request);
       const { afterwards, unlockId } = await auditedChange(deps, body, author, () =>
         change(deps, body, author),

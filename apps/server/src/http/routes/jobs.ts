@@ -5,7 +5,7 @@ import { type HashDeps, hiddenLoginsOf, maySeeHashes } from '../../auth/access/a
 import { type MaskDeps, maySeeFindings, permitReveal, requireReveal } from '../../auth/access/masks.ts';
 import { type MoveFilter, pastRules, withPastRules } from '../../auth/access/past-rules.ts';
 import { recordReveal } from '../../auth/access/record-reveal.ts';
-import { apiError } from '../../base/faults.ts';
+import { apiError, noRight } from '../../base/faults.ts';
 import type { Principal } from '../../base/principal.ts';
 import { containsDigest, containsMasked } from '../../read-jobs/export/export-tree.ts';
 import { zipContainsMasked } from '../../read-jobs/export/export-zip.ts';
@@ -32,7 +32,7 @@ import { selectedView } from '../../writes/plans/selected-plan.ts';
 import type { UndoStore } from '../../writes/undo/undo-store.ts';
 import { authorOf } from './author-of.ts';
 import { implementRoutes, implementSomeRoutes, type Routes, type SomeHandlers } from './implement.ts';
-import { permitImportedHashes, permitRestoredAcls } from './start-job.ts';
+import { permitOthersAcls } from './start-job.ts';
 
 interface JobReadingDeps extends MaskDeps, HashDeps {
   readonly jobs: JobRunner;
@@ -71,16 +71,16 @@ const jobReading = (deps: JobReadingDeps) =>
       const { who, path: root } = deps.jobs.view(id);
       // The file has the password hashes that its author may see.
       if (principal.person !== undefined && who !== principal.who && !maySeeHashes(deps.may, principal, root))
-        throw apiError('NO_RIGHT', { about: 'edit' });
+        throw noRight('edit');
       const { path, size } = await wholeExport(deps.jobs.folder(id), deps.jobs.view(id));
       const rules = pastRules(deps.rules(), sinceOf(deps, id));
       const [format, { isMasked }] = [exportFormatOf(deps.jobs.view(id)), rules];
       if (format === 'jsonl' && (await containsDigest(path, hiddenLoginsOf(deps, principal))))
-        throw apiError('NO_RIGHT', { about: 'reveal' });
+        throw noRight('reveal');
       const reveals =
         rules.masksBelow(root) &&
         (await (format === 'zip' ? zipContainsMasked(path, root, isMasked) : containsMasked(path, isMasked)));
-      if (reveals && !deps.may(principal, 'reveal')) throw apiError('NO_RIGHT', { about: 'reveal' });
+      if (reveals && !deps.may(principal, 'reveal')) throw noRight('reveal');
       if (reveals) await recordReveal(deps, [root], authorOf(request));
       // Znode data may be malicious, so browsers must download it, never render it.
       return reply
@@ -145,8 +145,7 @@ export const jobRoutes = (deps: JobRouteDeps): Routes =>
       const job = managedJob(deps, request.principal, id);
       const { kind, query, canResume } = job;
       permitSearchOf(deps, request.principal, id);
-      await permitImportedHashes(deps, job, request.principal);
-      await permitRestoredAcls(deps, job, request.principal);
+      await permitOthersAcls(deps, job, request.principal);
       const scope = kind === 'undo' && canResume ? undoScope(await deps.undo.read(query ?? '')) : undefined;
       return { job: await deps.jobs.resume(id, authorOf(request, guard), scope) };
     },
@@ -159,13 +158,13 @@ function sinceOf({ jobs }: JobReadingDeps, id: string): MoveFilter {
 /** Returns a job that the user may see. @throws NOT_FOUND, NO_RIGHT */
 export function visibleJob(deps: JobAccessDeps, principal: Principal, id: string): JobView {
   const job = deps.jobs.view(id);
-  if (!maySeeJob(deps, principal, job)) throw apiError('NO_RIGHT', { about: 'audit' });
+  if (!maySeeJob(deps, principal, job)) throw noRight('audit');
   return jobShownTo(deps, principal, job);
 }
 
 /** Checks that the user may become the author of a job with the search text of this one. @throws NOT_FOUND, NO_RIGHT */
 export function permitSearchOf(deps: JobAccessDeps, principal: Principal, id: string): void {
-  if (!maySeeSearchOf(deps, principal, deps.jobs.view(id))) throw apiError('NO_RIGHT', { about: 'audit' });
+  if (!maySeeSearchOf(deps, principal, deps.jobs.view(id))) throw noRight('audit');
 }
 
 /** Returns a job whose plan and results the user may see. @throws NOT_FOUND, NO_RIGHT, OTHERS_LOGIN */
@@ -180,7 +179,7 @@ function readableJob(deps: JobAccessDeps, principal: Principal, id: string): Job
 /** Returns a job whose rows the user may read. @throws NOT_FOUND, NO_RIGHT, OTHERS_LOGIN */
 function jobWithRows(deps: JobAccessDeps, principal: Principal, id: string): JobView {
   const job = readableJob(deps, principal, id);
-  if (!maySeeRows(deps, principal, job)) throw apiError('NO_RIGHT', { about: 'audit' });
+  if (!maySeeRows(deps, principal, job)) throw noRight('audit');
   if (isReadOnlyJob(job.kind)) permitMoments(deps.may, principal, deps.jobs.spec(id)?.body);
   return job;
 }
@@ -188,7 +187,7 @@ function jobWithRows(deps: JobAccessDeps, principal: Principal, id: string): Job
 /** Returns a job that the user may cancel and resume. @throws NOT_FOUND, NO_RIGHT */
 function managedJob(deps: JobReadingDeps, principal: Principal, id: string): JobView {
   const job = deps.jobs.view(id);
-  if (!mayManageJob(deps, principal, job)) throw apiError('NO_RIGHT', { about: 'edit' });
+  if (!mayManageJob(deps, principal, job)) throw noRight('edit');
   return job;
 }
 

@@ -2,7 +2,7 @@ import { COSTLY_WORDS } from '@vivarium/contract';
 import { hex64 } from '@vivarium/jute';
 import { requireReveal } from '../../auth/access/masks.ts';
 import type { EnsembleRules } from '../../auth/access/rules.ts';
-import { apiError } from '../../base/faults.ts';
+import { apiError, noRight } from '../../base/faults.ts';
 import type { EnsembleAuthorizer } from '../../base/principal.ts';
 import type { LoadMeter } from '../../features/load/load-meter.ts';
 import type { SessionPages } from '../../features/sessions/session-pages.ts';
@@ -54,8 +54,7 @@ export const sessionRoutes = ({
     'GET /api/words': async ({ query, principal }) => {
       const { word } = query;
       const member = Number(query.member);
-      if (COSTLY_WORDS.includes(word) && !may(principal, 'inspect'))
-        throw apiError('NO_RIGHT', { about: 'inspect' });
+      if (COSTLY_WORDS.includes(word) && !may(principal, 'inspect')) throw noRight('inspect');
       // The digest of the tree is a sum of checksums of all znodes, so it could confirm a guess of a masked value.
       // The secrets of applications are too long to guess.
       if (word === 'hash') requireReveal(!rules().masksNamesBelow('/') || may(principal, 'reveal'));

@@ -6,18 +6,18 @@ import { withPastRules } from '../../auth/access/past-rules.ts';
 import { apiError } from '../../base/faults.ts';
 import type { Principal } from '../../base/principal.ts';
 import { type AclWrite, permitEarlierAcls, type RequestedAclDeps } from '../../writes/acl/requested-acl.ts';
-import { type JobRunner, timeOfId } from '../../writes/jobs/job-runner.ts';
+import { type JobRunner, timeOfId, type Verify } from '../../writes/jobs/job-runner.ts';
 import type { JobBodies, JobSpec } from '../../writes/jobs/job-spec.ts';
 import { StoredPlan } from '../../writes/plans/plan-file.ts';
 import { selectedRoots } from '../../writes/plans/selected-plan.ts';
 import { authorOf } from './author-of.ts';
 
 const RESTORING: readonly JobKind[] = ['restorePlan', 'restore', 'undo'];
+const IMPORTING: readonly JobKind[] = ['importPlan', 'import'];
 
 type JobOptions = Partial<Pick<JobSpec, 'target' | 'query' | 'roots'>> & {
   readonly guard?: WriteGuard | undefined;
-  /** Checks that only this kind of request needs. They run after those of the author's rights and the safe mode. */
-  readonly verify?: () => Promise<void> | void;
+  readonly verify?: Verify;
 };
 
 /** Starts a job for a request, if it passes `JobChecks`. */
@@ -62,43 +62,32 @@ export function permitPreview(
 }
 
 /**
- * Refuses to carry out or resume another user's import, or its preview, if it may set password hashes, without the right
- * `reveal`. They can come from any znode of any ensemble, and the ACLs of the imported znodes would show them.
- * @throws NO_RIGHT
- */
-export async function permitImportedHashes(
-  { jobs, may }: Pick<MaskDeps, 'may'> & { readonly jobs: JobRunner },
-  { id, kind, who }: JobView,
-  principal: Principal,
-): Promise<void> {
-  if ((kind !== 'import' && kind !== 'importPlan') || who === principal.who || may(principal, 'reveal'))
-    return;
-  const plan = await StoredPlan.open(jobs.folder(id));
-  if (plan === null) return requireReveal(false);
-  // Changes count even if the job skips them, because new children inherit their ACLs.
-  for await (const lines of plan.lines())
-    for (const step of lines.map((line) => plan.parse(line))) {
-      if (step.op === 'create') requireReveal(step.inheritsAcl === true || !hasDigest(step.acl));
-      if (step.op === 'change') requireReveal(!hasDigest(step.acl?.after ?? []));
-    }
-}
-
-/**
- * Refuses to carry out or resume another user's restore or undo if this user could not set its ACLs. Its plan was
+ * Refuses to carry out or resume another user's job, or its preview, if this user could not set its ACLs. Its plan was
  * checked with the other user's permissions.
- * @throws EXPOSES_LOGIN
+ * @throws NO_RIGHT, EXPOSES_LOGIN
  */
-export async function permitRestoredAcls(
+export async function permitOthersAcls(
   deps: RequestedAclDeps & { readonly jobs: JobRunner },
   { id, kind, who }: JobView,
   principal: Principal,
 ): Promise<void> {
-  if (!RESTORING.includes(kind) || who === principal.who) return;
-  await permitEarlierAcls(deps, principal, plannedAcls(deps.jobs.folder(id)));
+  if (who === principal.who) return;
+  const acls = plannedAcls(deps.jobs.folder(id), kind);
+  if (RESTORING.includes(kind)) return permitEarlierAcls(deps, principal, acls);
+  if (!IMPORTING.includes(kind) || deps.may(principal, 'reveal')) return;
+  // A file's hashes can come from any znode of any ensemble, and the ACLs of the imported znodes would show them.
+  for await (const { acl, inheritsAcl } of acls) requireReveal(inheritsAcl === true || !hasDigest(acl));
 }
 
-async function* plannedAcls(folder: string): AsyncGenerator<AclWrite> {
-  for await (const step of (await StoredPlan.open(folder))?.steps() ?? []) {
+async function* plannedAcls(
+  folder: string,
+  kind: JobKind,
+): AsyncGenerator<AclWrite & { inheritsAcl?: boolean }> {
+  const plan = await StoredPlan.open(folder);
+  // Without its plan, an import may bring any hash.
+  requireReveal(plan !== null || !IMPORTING.includes(kind));
+  // Changes count even if the job skips them, because new children inherit their ACLs.
+  for await (const step of plan?.steps() ?? []) {
     if (step.op === 'create') yield step;
     if (step.op === 'change' && step.acl !== undefined) yield { path: step.path, acl: step.acl.after };
   }

@@ -1,18 +1,13 @@
-import {
-  COMPARISON_QUERY,
-  type ImportBody,
-  isFolderFormat,
-  type JobResult,
-  TYPED_NAME_ABOVE,
-} from '@vivarium/contract';
-import { nameOf } from '@vivarium/jute';
+import { COMPARISON_QUERY, type ImportBody, isFolderFormat, type JobResult } from '@vivarium/contract';
 import type { FastifyRequest } from 'fastify';
 import { apiError } from '../../base/faults.ts';
 import type { Principal } from '../../base/principal.ts';
 import { excludePatternsOf } from '../../read-jobs/export/exported-nodes.ts';
 import { withHashes } from '../../writes/acl/lock-out.ts';
+import type { RequestedAclDeps } from '../../writes/acl/requested-acl.ts';
 import { type ChoiceDeps, storeChosen } from '../../writes/compare/chosen-differences.ts';
-import { countOf } from '../../writes/jobs/job-counts.ts';
+import { confirmationsOf } from '../../writes/guard/confirmations.ts';
+import type { Verify } from '../../writes/jobs/job-runner.ts';
 import { isViewerPlan } from '../../writes/jobs/job-spec.ts';
 import { checkSelection } from '../../writes/jobs/selection.ts';
 import { checkSources } from '../../writes/operations/check-sources.ts';
@@ -21,8 +16,9 @@ import { targetPath } from '../../writes/transfer/target-path.ts';
 import { authorOf } from './author-of.ts';
 import { implementRoutes, implementSomeRoutes, type Routes, type SomeHandlers } from './implement.ts';
 import { visibleJob } from './jobs.ts';
-import { finishedPreview, permitImportedHashes, permitPreview, startJob } from './start-job.ts';
+import { finishedPreview, permitOthersAcls, permitPreview, startJob } from './start-job.ts';
 
+type TransferDeps = ChoiceDeps & Pick<RequestedAclDeps, 'identity'>;
 type TransferReadingDeps = Pick<ChoiceDeps, 'jobs'>;
 
 const transferReading = (deps: TransferReadingDeps) =>
@@ -44,7 +40,7 @@ const transferReading = (deps: TransferReadingDeps) =>
 export const transferReadingRoutes = (deps: TransferReadingDeps): Routes =>
   implementSomeRoutes('transfer', transferReading(deps));
 
-export const transferRoutes = (deps: ChoiceDeps): Routes =>
+export const transferRoutes = (deps: TransferDeps): Routes =>
   implementRoutes('transfer', {
     ...transferReading(deps),
     'POST /api/transfer/upload': ({ raw, query, principal }) =>
@@ -86,18 +82,21 @@ function isViewer({ ensembleHandles }: ChoiceDeps, principal: Principal): boolea
   return !ensembleHandles.current.may(principal, 'edit');
 }
 
-async function startImport(deps: ChoiceDeps, request: FastifyRequest, asked: ImportBody): Promise<JobResult> {
+async function startImport(
+  deps: TransferDeps,
+  request: FastifyRequest,
+  asked: ImportBody,
+): Promise<JobResult> {
   const planned = finishedPreview(deps.jobs, asked.plan, 'importPlan');
   // The plan's `path` is the root inside the file, which says nothing about the tree.
   const target = planned.target ?? planned.path;
-  const verify = async (): Promise<void> => {
+  const verify: Verify = async () => {
     const { rules, may } = deps.ensembleHandles.current;
     permitPreview({ rules, may }, planned, request.principal);
-    await permitImportedHashes({ jobs: deps.jobs, may }, planned, request.principal);
-    if (countOf(planned, 'delete') <= TYPED_NAME_ABOVE) return;
-    const deletes = countOf(await selectedView(deps.jobs, planned, asked.ticks), 'delete');
-    const name = nameOf(target) || '/';
-    if (deletes > TYPED_NAME_ABOVE && asked.typedName !== name) throw apiError('WRONG_NAME', { about: name });
+    await permitOthersAcls({ ...deps, may }, planned, request.principal);
+    // Leaving out rows adds no confirmation, so most plans need not be counted again.
+    if (confirmationsOf({ plan: planned }).length === 0) return {};
+    return { plan: await selectedView(deps.jobs, planned, asked.ticks, asked.overwrite) };
   };
   const namesAction = isFolderFormat(planned.query) || planned.query?.startsWith(COMPARISON_QUERY);
   const query = namesAction ? planned.query : null;

@@ -11,13 +11,13 @@ import type { LargestNodesList } from '../../tree/largest-nodes.ts';
 import type { NameFinder } from '../../tree/name-finder.ts';
 import { statViewOf } from '../../tree/stat-view.ts';
 import type { SessionLogins } from '../../writes/acl/identity.ts';
-import { checkKeeperStoresAcl, withHashes } from '../../writes/acl/lock-out.ts';
+import { aclRisks, withHashes } from '../../writes/acl/lock-out.ts';
 import { requestedAcl } from '../../writes/acl/requested-acl.ts';
+import { requireConfirmed } from '../../writes/guard/confirmations.ts';
 import type { GuardedWrites } from '../../writes/guard/guarded-writes.ts';
 import type { HarmCheck } from '../../writes/guard/harm-check.ts';
 import { checkNewPath } from '../../writes/znodes/write-limits.ts';
 import type { ZnodeWriter } from '../../writes/znodes/znode-writer.ts';
-import { confirmedLockOut, isLockedOut } from './acl-lock-out.ts';
 import { authorOf } from './author-of.ts';
 import { implementRoutes, implementSomeRoutes, type Routes, type SomeHandlers } from './implement.ts';
 import { type ReadersDeps, readersAt } from './readers-at.ts';
@@ -72,7 +72,7 @@ interface TreeRouteDeps extends TreeReadingDeps {
   readonly writer: ZnodeWriter;
   readonly writes: GuardedWrites;
   readonly identity: SessionLogins;
-  readonly permitHarm: HarmCheck;
+  readonly findHarm: HarmCheck;
 }
 
 export const treeRoutes = (deps: TreeRouteDeps): Routes =>
@@ -87,7 +87,7 @@ export const treeRoutes = (deps: TreeRouteDeps): Routes =>
       const { acl: own, ...body } = request.body;
       const author = authorOf(request, body.guard);
       checkNewPath(body.path);
-      if (body.guard?.lockOut !== true) checkKeeperStoresAcl(own ?? [], deps.writes.keeperRelease);
+      requireConfirmed(aclRisks(own ?? [], deps.writes.keeperRelease), body.guard);
       // The path of a sequential znode may end in a slash.
       const parent = parentOf(`${body.path}0`);
       const chosen = own ? withHashes(own) : (await inheritedAcl(deps, author, parent)).acl;
@@ -103,18 +103,19 @@ export const treeRoutes = (deps: TreeRouteDeps): Routes =>
     'POST /api/tree/set': async (request) => {
       const { body } = request;
       const author = authorOf(request, body.guard);
-      if (deps.rules().isMasked(body.path) && body.guard?.overwriteMasked !== true) {
-        deps.writes.permit(body.path, author);
-        throw apiError('OVERWRITES_MASKED', { about: body.path });
-      }
-      await deps.permitHarm([body.path], 'save', author);
+      const maskedPath = deps.rules().isMasked(body.path) ? body.path : undefined;
+      deps.writes.confirm(
+        body.path,
+        { maskedPath, ...(await deps.findHarm([body.path], 'save', author)) },
+        author,
+      );
       const { value: stat, ...offer } = await deps.writer.set(body, author);
       return { stat: statViewOf(stat), ...offer };
     },
     'POST /api/tree/delete': async (request) => {
       const { body } = request;
       const author = authorOf(request, body.guard);
-      await deps.permitHarm([body.path], 'delete', author);
+      deps.writes.confirm(body.path, { ...(await deps.findHarm([body.path], 'delete', author)) }, author);
       const { undo } = await deps.writer.delete(body, author);
       return { path: body.path, ...(undo === undefined ? {} : { undo }) };
     },
@@ -123,11 +124,12 @@ export const treeRoutes = (deps: TreeRouteDeps): Routes =>
       const { path, acl } = request.body;
       deps.writes.permit(path, author);
       const body = { ...request.body, acl: await requestedAcl(deps, author, path, withHashes(acl)) };
-      const lockOut = await confirmedLockOut(deps, body);
-      await deps.permitHarm([body.path], 'acl', author);
+      const risks = aclRisks(body.acl, deps.writes.keeperRelease, await deps.identity.identities());
+      deps.writes.confirm(path, { ...risks, ...(await deps.findHarm([path], 'acl', author)) }, author);
       const { value: stat, undo } = await deps.writer.setAcl(body, author);
       // Offer no undo if the new ACL locks the dashboard out, because the dashboard could not change the ACL back.
-      const canUndo = lockOut === null || !(await isLockedOut(deps, body.path));
+      // Some releases of ClickHouse Keeper keep an open entry, so a predicted lock-out may not occur.
+      const canUndo = risks.lockOut === null || !(await deps.identity.isLockedOut(path));
       return { stat: statViewOf(stat), undo: canUndo ? (undo ?? null) : null };
     },
   });
@@ -138,6 +140,6 @@ async function inheritedAcl(
   principal: Principal,
   parent: string,
 ): Promise<InheritedAcl> {
-  const shown = withShownAcl(deps, principal, await deps.writer.inheritedAcl(parent, deps.identity));
+  const shown = withShownAcl(deps, principal, await deps.identity.inheritedAcl(parent));
   return { path: shown.path, acl: lacksHashes(shown) ? [] : shown.acl };
 }

@@ -1,7 +1,7 @@
 import type { Right } from '@vivarium/contract';
 import type { FastifyInstance, FastifyRequest } from 'fastify';
 import { checkedHost, originRefusal, ownOrigin } from '../../auth/public-address.ts';
-import { apiError } from '../../base/faults.ts';
+import { apiError, noRight } from '../../base/faults.ts';
 import { type EnsembleAuthorizer, isWrite, type Principal } from '../../base/principal.ts';
 import { ambiguousRequests } from '../dispatcher/ambiguous-requests.ts';
 import { apiTokenOf, type CallerDeps, callerOf } from './caller.ts';
@@ -83,7 +83,7 @@ export function installGuard(app: FastifyInstance, deps: RequestGuardDeps): void
     const { secret, principal } = callerOf(deps, request);
     request.principal = principal;
     if (ambiguousRequests.has(request.raw) && changesSomething(request)) throw apiError('ENSEMBLE_NEEDED');
-    if (right !== undefined && !deps.may(principal, right)) throw apiError('NO_RIGHT', { about: right });
+    if (right !== undefined && !deps.may(principal, right)) throw noRight(right);
     if (!api.take(secret) || (isWrite(right) && !writes.take(secret))) throw apiError('SLOW_DOWN');
     request.sessionSecret = secret;
   });

@@ -1,13 +1,23 @@
 import { type ZooKeeper, ZooKeeperError } from '@vivarium/client';
-import { type AclView, type AuthBody, type IdentityView, isMaskedAcl } from '@vivarium/contract';
+import {
+  type AclView,
+  type AuthBody,
+  type IdentityView,
+  type InheritedAcl,
+  isMaskedAcl,
+  isOpenEntry,
+} from '@vivarium/contract';
 import { digestIdOf, Perms } from '@vivarium/jute';
+import { nullIf } from '@vivarium/platform';
 import type { Author } from '../../base/author.ts';
-import { apiError, isTransient } from '../../base/faults.ts';
+import { apiError, FaultError, isTransient } from '../../base/faults.ts';
 import type { EnsembleClients } from '../../source/connection/ensemble-clients.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import { clientTree } from '../../tree/client-tree.ts';
-import { type LockOut, lockOutOf, permsOf, provenIdentities, type SessionIdentities } from './lock-out.ts';
+import { inheritableAcl } from './inherited-acl.ts';
+import { lockOutOf, permsOf, provenIdentities, type SessionIdentities } from './lock-out.ts';
 import { nearestAcl } from './nearest-acl.ts';
+import { withoutMark } from './unfinished-mark.ts';
 
 const TRY_MS = 8_000;
 
@@ -56,12 +66,13 @@ export class SessionLogins {
     }
   }
 
-  /**
-   * Checks whether the dashboard could still change a node's ACL after setting it to `acl`. Returns null if it could,
-   * and otherwise the error code LOCKS_DASHBOARD or LOCKS_EVERYBODY.
-   */
-  async lockOutOf(acl: readonly AclView[]): Promise<LockOut | null> {
-    return lockOutOf(acl, await this.identities());
+  /** Whether the dashboard cannot change the ACL that a znode has now, or cannot read it. */
+  async isLockedOut(path: string): Promise<boolean> {
+    const check = async (): Promise<boolean> => {
+      const acl = await this.nearestAcl(path);
+      return acl === null || lockOutOf(acl, await this.identities()) !== null;
+    };
+    return (await check().catch(nullIf(ZooKeeperError, FaultError))) ?? true;
   }
 
   async identities(): Promise<SessionIdentities> {
@@ -70,7 +81,15 @@ export class SessionLogins {
 
   /** Returns the ACL of a znode or of its nearest existing ancestor; null if it cannot be read. */
   async nearestAcl(path: string): Promise<readonly AclView[] | null> {
-    return nearestAcl(clientTree(this.#options.client), path);
+    return (await nearestAcl(clientTree(this.#options.client), path)).acl;
+  }
+
+  /** Returns the ACL that new children of `parent` get: its own or, if it is missing, that of its nearest ancestor. */
+  async inheritedAcl(parent: string): Promise<InheritedAcl> {
+    const { path, acl: read } = await nearestAcl(clientTree(this.#options.client), parent);
+    const acl = read && withoutMark(read);
+    const inherited = acl?.some(isOpenEntry) ? acl : inheritableAcl(acl, await this.identities());
+    return { path, acl: [...(inherited ?? [])] };
   }
 
   get digestIds(): readonly string[] {

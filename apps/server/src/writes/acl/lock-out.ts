@@ -1,7 +1,6 @@
 import { BlockList, isIP } from 'node:net';
 import { type AclView, type FaultCode, isHashedDigest, isPlainDigest, storedAcl } from '@vivarium/contract';
 import { digestIdOf, Perms } from '@vivarium/jute';
-import { apiError } from '../../base/faults.ts';
 
 /** The identities that a ZooKeeper session has authenticated with. */
 export interface SessionIdentities {
@@ -58,12 +57,14 @@ export function provenIdentities(us: SessionIdentities): SessionIdentities {
   return { ...us, identities: us.identities ?? [] };
 }
 
-/**
- * Checks that the servers store every entry of an ACL.
- * @throws KEEPER_DROPS_ACL
- */
-export function checkKeeperStoresAcl(acl: readonly AclView[], keeperRelease: string | null): void {
-  if (storedAcl(acl, keeperRelease).dropped.length > 0) throw apiError('KEEPER_DROPS_ACL');
+/** Returns the risks of setting an ACL. Without `us`, it is that of a new znode, which locks nobody out of anything. */
+export function aclRisks(
+  acl: readonly AclView[],
+  keeperRelease: string | null,
+  us?: SessionIdentities,
+): { readonly lockOut: LockOut | null; readonly dropsEntries: boolean } {
+  const stored = storedAcl(acl, keeperRelease);
+  return { lockOut: us ? lockOutOf(stored.acl, us) : null, dropsEntries: stored.dropped.length > 0 };
 }
 
 function canBeMatched({ scheme, id }: AclView): boolean {

@@ -1,7 +1,7 @@
 import { APPROVAL_MS, type GuardOp, type JobPlan, writtenPaths } from '@vivarium/contract';
 import type { EnsembleRules } from '../../auth/access/rules.ts';
 import type { Author } from '../../base/author.ts';
-import { apiError, asFaultError, faultOf } from '../../base/faults.ts';
+import { apiError, asFaultError, faultOf, noRight } from '../../base/faults.ts';
 import { type EnsembleAuthorizer, idOf, isToken } from '../../base/principal.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import type { Job } from '../jobs/job.ts';
@@ -69,11 +69,10 @@ export class Approvals {
     const waiting = this.#waiting.get(id);
     if (waiting === undefined) throw apiError('NOT_FOUND');
     const { job, decide } = waiting;
-    if (alone !== null && !may(author, 'admin')) throw apiError('NO_RIGHT', { about: 'admin' });
+    if (alone !== null && !may(author, 'admin')) throw noRight('admin');
     if (alone === null && idOf(author) === idOf(job.spec.author)) throw apiError('OWN_PLAN');
     if (rules().isApproverPerson && isToken(author)) throw apiError('PERSON_NEEDED');
-    for (const each of writtenPaths(job.spec))
-      if (!may(author, 'edit', each)) throw apiError('NO_RIGHT', { about: 'edit' });
+    for (const each of writtenPaths(job.spec)) if (!may(author, 'edit', each)) throw noRight('edit');
     if (isLocked(() => this.#options.permit(job))) throw apiError('AUTHOR_LOCKED');
     await this.#decide(id, waiting, () =>
       this.#record(alone === null ? 'approve' : 'goAlone', job, author, alone),

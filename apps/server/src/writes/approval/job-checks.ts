@@ -2,7 +2,8 @@ import { isReadOnlyJob, type JobView, writtenPaths } from '@vivarium/contract';
 import type { PastTree } from '@vivarium/observe';
 import { type MaskDeps, requireReveal } from '../../auth/access/masks.ts';
 import { isMovedUnder, isUnmaskedByRestore } from '../../auth/access/past-rules.ts';
-import { apiError } from '../../base/faults.ts';
+import { apiError, noRight } from '../../base/faults.ts';
+import { type ChangeFacts, requireConfirmed } from '../guard/confirmations.ts';
 import type { GuardedWrites } from '../guard/guarded-writes.ts';
 import type { HarmCheck } from '../guard/harm-check.ts';
 import type { EnsembleHandles } from '../jobs/ensemble-handles.ts';
@@ -13,7 +14,6 @@ import { type JobSpec, previewOf } from '../jobs/job-spec.ts';
 import type { JobTurns } from '../jobs/job-turns.ts';
 import { hasWritten, isOvertaken, isStillNeeded } from '../plans/overtaken-import.ts';
 import { pastNodes } from '../plans/past-nodes.ts';
-import { requireConfirmed } from '../znodes/write-limits.ts';
 import type { Approvals } from './approvals.ts';
 import type { RequestedChange } from './requested-change.ts';
 
@@ -24,6 +24,8 @@ export interface PlanFindings {
   readonly aclChanged: readonly string[];
   /** The subtrees that an import or a restore deletes. */
   readonly pruned: readonly string[];
+  /** See `ChangeFacts.unmasked`. */
+  readonly unmasked?: readonly string[] | undefined;
   /** The members that cannot be asked now whether they accept the large writes; null if there is no such write. */
   readonly uncheckedMembers: string[] | null;
 }
@@ -36,7 +38,7 @@ export interface JobChecksOptions extends MaskDeps {
   readonly adoptPlan: (job: Job) => Promise<unknown>;
   readonly ensembleHandles: EnsembleHandles;
   readonly pastAt: (at: string) => Promise<PastTree>;
-  readonly permitHarm: HarmCheck;
+  readonly findHarm: HarmCheck;
   readonly requestedChangeOf: (spec: JobSpec) => Promise<RequestedChange | null>;
   /** @throws if the plan would make masked values visible */
   readonly checkPlanned: (spec: JobSpec, resumedId?: string) => Promise<PlanFindings>;
@@ -61,14 +63,14 @@ export class JobChecks implements JobGate {
     permitMoments(may, author, body);
     const written = writtenPaths(spec);
     if (!written.every((each) => may(author, 'edit', each)) && !writes.isViewerRehearsal(author))
-      throw apiError('NO_RIGHT', { about: 'edit' });
+      throw noRight('edit');
     // A request confirms one protected path. An undo skips the znodes below any other, and can be repeated for them.
     const requested = kind === 'edit' ? written : writtenPaths({ kind, path, target });
     const confirmed = kind === 'undo' ? written.slice(0, 1) : requested;
     for (const each of confirmed) writes.permitPath(each, author);
     // The preview of a copy stores the data of its source.
     const plansCopy = kind === 'copyPlan' && target !== null;
-    if (plansCopy && !may(author, 'edit', target)) throw apiError('NO_RIGHT', { about: 'edit' });
+    if (plansCopy && !may(author, 'edit', target)) throw noRight('edit');
     if (kind !== 'copy' && kind !== 'move' && !plansCopy) return;
     const { paths = [path] } = body;
     // The planner refuses the masked znodes that it finds below these.
@@ -88,32 +90,35 @@ export class JobChecks implements JobGate {
     if (!isMovedUnder(rules, 'masksBelow', path)) return;
     const { at, below } = body;
     for await (const nodes of pastNodes(await pastAt(at), path, below))
-      if (nodes.some((node) => isUnmaskedByRestore(rules, node.path)))
-        throw apiError('NO_RIGHT', { about: 'reveal' });
+      if (nodes.some((node) => isUnmaskedByRestore(rules, node.path))) throw noRight('reveal');
   }
 
   /**
-   * Refuses a job that would make masked values visible, or that lacks the confirmation of its harm to an application
-   * or of its large writes. Each large write is checked again when it is sent.
+   * Refuses a job that would make masked values visible, or that lacks a confirmation. Each large write is checked again
+   * when it is sent.
    *
-   * @throws MASK_NEEDED, UNMASKS, NO_RIGHT, HARMS_APPLICATION, LIMIT_UNKNOWN
+   * @throws MASK_NEEDED, NO_RIGHT, and the errors of `requireConfirmed`
    */
-  async permitWrites(spec: JobSpec, resumed?: JobView): Promise<void> {
-    const { requestedChangeOf, checkPlanned, permitHarm, turns } = this.#options;
-    const { author } = spec;
+  async permitWrites(spec: JobSpec, known?: ChangeFacts, resumed?: JobView): Promise<void> {
+    const { requestedChangeOf, checkPlanned, findHarm, turns, writes } = this.#options;
+    const { author, body } = spec;
     // An import that was stopped before its first write has waited as much as one in the queue.
     const isUnbegun = spec.kind === 'import' && resumed !== undefined && !hasWritten(resumed);
     if (isUnbegun && (await isOvertaken({ id: resumed.id, spec }, turns))) throw apiError('TARGET_CHANGED');
     // The first start has checked the request, whose selection may have expired since.
     const requested = resumed === undefined ? await requestedChangeOf(spec) : null;
-    if (requested !== null) await permitHarm(requested.paths, requested.change, author);
-    const { saved, aclChanged, pruned, uncheckedMembers } = await checkPlanned(spec, resumed?.id);
-    await permitHarm(saved, 'save', author);
-    await permitHarm(aclChanged, 'acl', author);
-    await permitHarm(pruned, 'delete', author);
+    const { saved, aclChanged, pruned, ...planned } = await checkPlanned(spec, resumed?.id);
+    const harm =
+      (requested && (await findHarm(requested.paths, requested.change, author))) ??
+      (await findHarm(saved, 'save', author)) ??
+      (await findHarm(aclChanged, 'acl', author)) ??
+      (await findHarm(pruned, 'delete', author));
+    if (harm !== undefined) writes.permit(harm.path, author);
     // The write that stopped the job may not be in its plan, such as that of a parent which a server has removed.
-    const stoppedBy = resumed?.fault?.code === 'LIMIT_UNKNOWN' ? resumed.fault.about?.split(', ') : undefined;
-    requireConfirmed(uncheckedMembers ?? stoppedBy ?? [], author);
+    const stoppedBy = resumed?.fault?.confirmations?.find(({ code }) => code === 'LIMIT_UNKNOWN');
+    const uncheckedMembers = planned.uncheckedMembers ?? stoppedBy?.names;
+    // The typed name and `ephemeralsToo` are in the body.
+    requireConfirmed({ ...known, ...planned, ...harm, uncheckedMembers }, { ...body, ...author.guard });
   }
 
   /**

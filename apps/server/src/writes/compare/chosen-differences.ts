@@ -16,7 +16,7 @@ import { permitAclCopy } from '../../auth/access/acl-hashes.ts';
 import { requireReveal } from '../../auth/access/masks.ts';
 import { recordMaskedUse } from '../../auth/access/record-reveal.ts';
 import type { Author } from '../../base/author.ts';
-import { apiError } from '../../base/faults.ts';
+import { apiError, noRight } from '../../base/faults.ts';
 import { matchesSchema } from '../../base/matches-schema.ts';
 import { bulkReader, valueBytes } from '../../tree/tree-reader.ts';
 import { isReadByAnyone } from '../acl/acl-rules.ts';
@@ -62,7 +62,7 @@ export async function storeChosen(
   const compared = jobs.body(id, 'compare');
   if (state !== 'done' || !matchesSchema(compareBody, compared)) throw apiError('PLAN_NOT_READY');
   const [here, other] = [ensembleHandles.current, ensembleHandles.other(compared, author)];
-  if (other !== here && !other.may(author, 'export')) throw apiError('NO_RIGHT', { about: 'export' });
+  if (other !== here && !other.may(author, 'export')) throw noRight('export');
   const wanted = new Set(paths);
   const chosen = (await jobs.allItems(id)).filter(
     ({ what, path }) => wanted.has(path) && what !== 'uncompared',
@@ -72,7 +72,7 @@ export async function storeChosen(
   const deleted = chosen.flatMap(({ what, path }) => (what === 'onlyHere' ? path : []));
   await checkStillMissing(other, compared, deleted);
   const root = commonAncestor(paths);
-  if (!here.may(author, 'edit', root)) throw apiError('NO_RIGHT', { about: 'edit' });
+  if (!here.may(author, 'edit', root)) throw noRight('edit');
   const isExcluded = matcherBelow(compared.otherPath, excluded);
   const choice = {
     author,
@@ -182,7 +182,7 @@ async function* readExportLines(
 
 /** @throws NOAUTH */
 async function aclAround(side: EnsembleHandle, path: string): Promise<readonly AclView[]> {
-  const acl = await nearestAcl(side.tree, path);
+  const { acl } = await nearestAcl(side.tree, path);
   if (acl === null) throw apiError('NOAUTH', { about: path });
   return acl;
 }

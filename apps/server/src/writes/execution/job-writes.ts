@@ -4,6 +4,7 @@ import type { WritingJob } from '@vivarium/contract';
 import { apiError, FaultError } from '../../base/faults.ts';
 import { clientTree } from '../../tree/client-tree.ts';
 import { bulkReader } from '../../tree/tree-reader.ts';
+import { requireConfirmed } from '../guard/confirmations.ts';
 import type { GuardedWrites, PlannedWrite } from '../guard/guarded-writes.ts';
 import { afterLostReply } from '../guard/lost-reply.ts';
 import type { Job } from '../jobs/job.ts';
@@ -12,7 +13,7 @@ import { cheapStat } from '../plans/current-node.ts';
 import { type ExpectedStat, mismatchCode } from '../plans/step.ts';
 import type { UndoLedger } from '../undo/undo-ledger.ts';
 import type { UndoStep } from '../undo/undo-step.ts';
-import { requireConfirmed, TOO_LARGE_DATA, transactionBytes } from '../znodes/write-limits.ts';
+import { TOO_LARGE_DATA, transactionBytes } from '../znodes/write-limits.ts';
 import { type AtomicPart, asTransaction, ROLLED_BACK } from './atomic-writes.ts';
 import { fitsMulti, JoinedWrites, largestMulti, type MultiWrite } from './joined-writes.ts';
 import type { OtherWrites } from './other-writes.ts';
@@ -92,7 +93,7 @@ export async function writeAll<T>(
         const { fits, uncheckedMembers } = ofTransaction ?? (await check(write.requestBytes));
         if (!fits) tracker.settle(write, { code: TOO_LARGE_DATA });
         // A member may have gone down since the job was confirmed.
-        requireConfirmed(uncheckedMembers, job.author);
+        requireConfirmed({ uncheckedMembers }, job.author.guard);
         job.addUnchecked(uncheckedMembers);
       }
     });

@@ -1,5 +1,5 @@
-import { FAULT_TEXTS, type FaultCode, type WritingJob } from '@vivarium/contract';
-import { apiError, type FaultError } from '../../base/faults.ts';
+import { FAULT_TEXTS, type FaultCode, type Limit, type WritingJob } from '@vivarium/contract';
+import { apiError, type FaultError, tooLarge } from '../../base/faults.ts';
 import type { Job } from '../jobs/job.ts';
 import { RESULT_NAMES, type ResultNames } from '../jobs/job-counts.ts';
 import { mayPrune } from '../jobs/job-spec.ts';
@@ -125,8 +125,8 @@ export class StepResults {
   #reason(): FaultError {
     const hasChanged = this.#job.counted('changedSince') > 0;
     const failure = this.#failure ?? (hasChanged ? 'SUBTREE_CHANGED' : this.#job.items.at(-1)?.detail);
-    const [code = '', ...about] = failure?.split(' ') ?? [];
-    if (code === 'TOO_LARGE') return apiError(code, { about: about.join(' ') });
+    const [code = '', limit] = failure?.split(' ') ?? [];
+    if (code === 'TOO_LARGE') return tooLarge(limit as Limit);
     return apiError(Object.hasOwn(FAULT_TEXTS, code) ? (code as FaultCode) : 'NOTHING_WRITTEN');
   }
 }

@@ -2,7 +2,7 @@ import type { WritingJob } from '@vivarium/contract';
 import { parentOf, type Stat } from '@vivarium/jute';
 import { maskPredicateFor } from '../../auth/access/masks.ts';
 import { withPastRules } from '../../auth/access/past-rules.ts';
-import { apiError } from '../../base/faults.ts';
+import { noRight } from '../../base/faults.ts';
 import { orNull } from '../../tree/tree-reader.ts';
 import type { Job } from '../jobs/job.ts';
 import type { JobContext } from '../jobs/job-context.ts';
@@ -145,7 +145,7 @@ export class StepRunner {
       author,
     );
     if (steps.some((step) => step.op === 'create' && step.from && isMasked(step.from)))
-      throw apiError('NO_RIGHT', { about: 'reveal' });
+      throw noRight('reveal');
     await this.#maker.learnIdentities(steps);
     const mark = await this.#maker.sync();
     const parents = new Map<string, Promise<CurrentNodeResult>>();

@@ -2,11 +2,12 @@ import { ZooKeeperError } from '@vivarium/client';
 import { KEEPER_SYSTEM_PATH, type Right } from '@vivarium/contract';
 import { isWithin } from '@vivarium/jute';
 import type { Author } from '../../base/author.ts';
-import { apiError, FaultError } from '../../base/faults.ts';
+import { apiError, FaultError, noRight } from '../../base/faults.ts';
 import type { EnsembleAuthorizer } from '../../base/principal.ts';
 import type { AuditLog, AuditOutcome, WriteIntent } from '../../storage/audit/audit-log.ts';
 import { diskFault } from '../../storage/files/disk-fault.ts';
 import type { TreeCheck } from '../../storage/state/tree-check.ts';
+import { type ChangeFacts, missingConfirmations, requireConfirmed } from './confirmations.ts';
 import { mayHaveBeenApplied } from './lost-reply.ts';
 import type { SafeModeGuard } from './safe-mode.ts';
 
@@ -88,9 +89,22 @@ export class GuardedWrites {
    * @throws NO_RIGHT, KEEPER_SYSTEM_TREE, and the errors of `SafeModeGuard.permit`
    */
   permit(path: string, author: Author, right: WriteRight = 'edit'): void {
-    if (!this.#may(author, right, path) && !this.isViewerRehearsal(author))
-      throw apiError('NO_RIGHT', { about: right });
+    this.#permitRight(path, author, right);
     this.permitPath(path, author);
+  }
+
+  /**
+   * Requires the confirmations of a change at `path`. Nobody is asked to confirm a write that `permit` would refuse.
+   * @throws the errors of `permit` and `requireConfirmed`
+   */
+  confirm(path: string, change: ChangeFacts, author: Author): void {
+    if (missingConfirmations(change, author.guard).length === 0) return;
+    this.#permitRight(path, author, 'edit');
+    this.permitPath(path, author, change);
+  }
+
+  #permitRight(path: string, author: Author, right: WriteRight): void {
+    if (!this.#may(author, right, path) && !this.isViewerRehearsal(author)) throw noRight(right);
   }
 
   /** Whether a user who may write nowhere only asks which confirmations an editor would need. */
@@ -103,10 +117,12 @@ export class GuardedWrites {
   }
 
   /** Like `permit`, but does not check the author's right. */
-  permitPath(path: string, author: Author): void {
+  permitPath(path: string, author: Author, change?: ChangeFacts): void {
     if (this.isKeeperSystem(path)) throw apiError('KEEPER_SYSTEM_TREE');
-    if (author.isRehearsing) this.safeMode.permitProtected(path, author.guard);
-    else this.safeMode.permit(path, author.guard, author);
+    const { safeMode } = this;
+    if (!author.isRehearsing) safeMode.accept(author);
+    const facts = author.isRehearsing ? { protectedPath: safeMode.protecting(path) } : safeMode.factsAt(path);
+    requireConfirmed({ ...facts, ...change }, author.guard);
   }
 
   /**

@@ -1,15 +1,21 @@
-import { type GuardView, type SafeMode as Mode, REASON_MIN, type WriteGuard } from '@vivarium/contract';
-import { isWithin } from '@vivarium/jute';
+import {
+  type GuardView,
+  type SafeMode as Mode,
+  protectingPrefix,
+  REASON_MIN,
+  type WriteGuard,
+} from '@vivarium/contract';
 import type { EnsembleRules } from '../../auth/access/rules.ts';
 import { seenFrom } from '../../base/chroot.ts';
-import { apiError, FaultError, faultOf } from '../../base/faults.ts';
+import { apiError, FaultError, noRight } from '../../base/faults.ts';
 import { memoizedLast } from '../../base/memoized.ts';
 import type { EnsembleAuthorizer } from '../../base/principal.ts';
 import { strictestMode } from '../../base/strictest-mode.ts';
 import { NO_TWINS, type TwinGuards } from '../../base/team-settings.ts';
 import { type GuardChoice, GuardFile } from '../../storage/state/guard-file.ts';
 import type { TreeCheck } from '../../storage/state/tree-check.ts';
-import { ALWAYS_PROTECTED } from './always-protected.ts';
+import { ALWAYS_PROTECTED, protectedPaths } from './always-protected.ts';
+import { type ChangeFacts, requireConfirmed } from './confirmations.ts';
 import { type DecidedMode, decideMode } from './decide-mode.ts';
 import { type Requester, UnlockTracker } from './unlocks.ts';
 
@@ -28,7 +34,7 @@ export interface SafeModeOptions {
   readonly otherwise: Mode;
   readonly declared?: Mode | undefined;
   readonly flag?: Mode | undefined;
-  /** Paths that are always protected, in addition to `/zookeeper`. */
+  /** Paths that are always protected, in addition to `/zookeeper`. See `protectedBelow`. */
   readonly prefixes: readonly string[];
   /**
    * Blocks writes if the servers hold a different znode tree than before, for example because another ensemble took
@@ -59,7 +65,7 @@ export class SafeModeGuard {
   readonly #protectedBy = memoizedLast((choice: GuardChoice, twins: TwinGuards): readonly string[] => {
     const { root, prefixes } = this.#options;
     const chosen = choice.prefixes.flatMap((prefix) => seenFrom(root, prefix));
-    return normal([...chosen, ...prefixes, ...twins.protect]);
+    return [...new Set([ALWAYS_PROTECTED, ...chosen, ...protectedPaths(root, prefixes, twins.protect)])];
   });
   #isFileDamaged: boolean;
 
@@ -113,7 +119,7 @@ export class SafeModeGuard {
 
   /** The protected paths that were only set on the page. */
   get chosenPrefixes(): readonly string[] {
-    const declared = [ALWAYS_PROTECTED, ...this.#options.prefixes, ...this.#twins.protect];
+    const declared = protectedPaths(this.#options.root, this.#options.prefixes, this.#twins.protect);
     return this.#prefixes.filter((prefix) => !declared.includes(prefix));
   }
 
@@ -156,16 +162,16 @@ export class SafeModeGuard {
    */
   permit(path: string | null, guard: WriteGuard = {}, caller?: Requester): void {
     this.accept(caller);
-    if (this.#mode !== 'open' && guard.reviewed !== true) throw apiError('REVIEW_NEEDED');
-    const isExplained = Boolean(guard.reason?.trim() && guard.ticket?.trim());
-    if (this.#options.rules?.().isReasonRequired === true && !isExplained) throw apiError('REASON_NEEDED');
-    if (path !== null) this.permitProtected(path, guard);
+    requireConfirmed(this.factsAt(path), guard);
   }
 
-  /** @throws PROTECTED */
-  permitProtected(path: string, guard: WriteGuard = {}): void {
-    const prefix = this.protecting(path);
-    if (prefix !== null && guard.confirm !== prefix) throw apiError('PROTECTED', { about: prefix });
+  /** Returns the demands of the safe mode and the protected paths on a write. */
+  factsAt(path: string | null): ChangeFacts {
+    return {
+      needsReview: this.#mode !== 'open',
+      needsReason: this.#options.rules?.().isReasonRequired === true,
+      protectedPath: path === null ? null : this.protecting(path),
+    };
   }
 
   /** Returns the protected prefix that contains the path; null if there is none. */
@@ -260,20 +266,11 @@ export class SafeModeGuard {
 
   #lockedFor(caller: Requester): FaultError {
     if (caller === undefined || this.#options.may?.(caller, 'unlock') !== false) return apiError('LOCKED');
-    return new FaultError({ ...faultOf('LOCKED', { about: 'unlock' }), next: WITHOUT_UNLOCK });
+    return new FaultError({ ...noRight('unlock', 'LOCKED').fault, next: WITHOUT_UNLOCK });
   }
 
   #changed(): Promise<void> {
     this.#options.onChange(this.view);
     return this.#file.write(this.#choice);
   }
-}
-
-/** Returns the protected path that a write to `path` must confirm; null if there is none. */
-export function protectingPrefix(prefixes: readonly string[], path: string): string | null {
-  return prefixes.find((prefix) => isWithin(path, prefix)) ?? null;
-}
-
-function normal(prefixes: readonly string[]): string[] {
-  return [ALWAYS_PROTECTED, ...new Set(prefixes.filter((prefix) => prefix !== ALWAYS_PROTECTED))];
 }

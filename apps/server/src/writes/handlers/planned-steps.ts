@@ -57,8 +57,8 @@ export async function checkPlanned(
       if (step.acl !== undefined) aclChanged.push(step.path);
     }
   }
-  masks?.permit();
   return {
+    unmasked: permitUnmasking(context, spec.kind, masks?.paths ?? [], spec.author),
     saved,
     aclChanged,
     pruned: topmostPaths(pruned),
@@ -71,11 +71,12 @@ async function checkUndo(
   { kind, body, author }: JobSpec<'undo'>,
 ): Promise<PlanFindings> {
   const { steps } = await context.undo.readRecord(body.id);
-  permitUnmasking(context, kind, [...unmaskedPaths(context.ensembleHandles.current.rules(), steps)], author);
+  const paths = [...unmaskedPaths(context.ensembleHandles.current.rules(), steps)];
+  const unmasked = permitUnmasking(context, kind, paths, author);
   const sizes = new StepSizes(context.chroot);
   const parents = new Set<string>();
   sizes.add(steps.filter((step) => step.op !== 'setQuota').map((step) => stepOf(step, parents)));
-  return { ...NO_FINDINGS, uncheckedMembers: await uncheckedMembersFor(context, sizes) };
+  return { ...NO_FINDINGS, unmasked, uncheckedMembers: await uncheckedMembersFor(context, sizes) };
 }
 
 /** Yields the steps of a plan that the job will carry out. */

@@ -1,6 +1,7 @@
 import { CLEANUP_RATE, type JobKind, type WritingJob } from '@vivarium/contract';
 import { compareTrees } from '../compare/compare-trees.ts';
 import { executePlan } from '../execution/execute-plan.ts';
+import { requireConfirmed } from '../guard/confirmations.ts';
 import type { Job } from '../jobs/job.ts';
 import type { JobContext } from '../jobs/job-context.ts';
 import { rootsOf } from '../jobs/job-paths.ts';
@@ -15,7 +16,7 @@ import { planImport } from '../operations/import-plan.ts';
 import { planReplace } from '../operations/replace-plan.ts';
 import { planRestore } from '../operations/restore-plan.ts';
 import { planUndo } from '../operations/undo-plan.ts';
-import { permitMove } from '../plans/move-losses.ts';
+import { wholeMove } from '../plans/move-losses.ts';
 import { isOvertaken } from '../plans/overtaken-import.ts';
 import type { Planner } from '../plans/plan-draft.ts';
 import { type JobSteps, makePlan, planOfJob } from '../plans/plan-of-job.ts';
@@ -48,7 +49,8 @@ export async function planFor(job: Job, context: JobContext): Promise<JobSteps> 
     jobContextOf(job, context),
     PLANNERS[spec.kind as WritingJob] as Planner,
   );
-  if (spec.kind === 'move') permitMove(steps.plan.summary, spec.body.guard, spec.author.guard);
+  if (spec.kind === 'move')
+    requireConfirmed(wholeMove(spec.path, steps.plan.summary), { ...spec.body.guard, ...spec.author.guard });
   return steps;
 }
 

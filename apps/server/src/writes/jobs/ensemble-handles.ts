@@ -1,7 +1,7 @@
 import { type CompareBody, KEEPER_SYSTEM_PATH } from '@vivarium/contract';
 import type { MaskDeps } from '../../auth/access/masks.ts';
 import { type MoveFilter, pastRules } from '../../auth/access/past-rules.ts';
-import { apiError } from '../../base/faults.ts';
+import { noRight } from '../../base/faults.ts';
 import type { Principal } from '../../base/principal.ts';
 import type { MaskPredicate } from '../../tree/masked-tree.ts';
 import type { OwnLogins } from '../acl/own-login.ts';
@@ -33,7 +33,7 @@ export class EnsembleHandles {
   /** @throws NO_RIGHT, also for an unknown name, so that the answer does not show which ensembles exist */
   other({ ensemble }: Pick<CompareBody, 'ensemble'>, principal: Principal): EnsembleHandle {
     const handle = ensemble === undefined ? this.current : this.#served.get(ensemble);
-    if (handle?.may(principal, 'view') !== true) throw apiError('NO_RIGHT', { about: 'view' });
+    if (handle?.may(principal, 'view') !== true) throw noRight('view');
     return handle;
   }
 
@@ -42,7 +42,7 @@ export class EnsembleHandles {
     const ensemble = sourceEnsembleOf(spec);
     if (ensemble === null) return this.current;
     const handle = this.other({ ensemble }, spec.author);
-    if (!handle.may(spec.author, 'export')) throw apiError('NO_RIGHT', { about: 'export' });
+    if (!handle.may(spec.author, 'export')) throw noRight('export');
     return handle;
   }
 

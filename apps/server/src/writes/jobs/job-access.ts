@@ -2,6 +2,7 @@ import { isReadOnlyJob, type JobKind, type JobView, writtenPaths } from '@vivari
 import { maySeeFindings } from '../../auth/access/masks.ts';
 import type { EnsembleRules } from '../../auth/access/rules.ts';
 import { type EnsembleAuthorizer, idOf, type Principal } from '../../base/principal.ts';
+import { confirmationsOf } from '../guard/confirmations.ts';
 import type { JobRunner } from './job-runner.ts';
 
 export interface JobAccessDeps {
@@ -71,11 +72,20 @@ export function maySeeSearchOf(deps: JobAccessDeps, principal: Principal, job: J
 
 /** Returns a job as a user gets it, in an answer or on the stream. */
 export function jobShownTo(deps: JobAccessDeps, principal: Principal, job: JobView): JobView {
-  const shown = maySeeSearchOf(deps, principal, job) ? job : { ...job, query: null };
+  const query = maySeeSearchOf(deps, principal, job) ? job.query : null;
+  const shown = { ...withConfirmations(deps.jobs, job), query };
   if (job.who === principal.who || deps.may(principal, 'audit')) return shown;
   // This flag would tell who has read a masked value.
   const { usesMasked: _, ...rest } = shown;
   return rest;
+}
+
+function withConfirmations(jobs: JobRunner, job: JobView): JobView {
+  if (!isReadOnlyJob(job.kind) || job.state !== 'done') return job;
+  const spec = jobs.spec(job.id);
+  const kind = spec?.kind === 'copyPlan' && spec.body.kind === 'move' ? 'move' : job.kind;
+  const confirmations = confirmationsOf({ plan: { ...job, kind }, uncheckedMembers: job.uncheckedMembers });
+  return confirmations.length === 0 ? job : { ...job, confirmations };
 }
 
 /** Whether somebody may read the rows of a visible job. Those of a replace show its text in the unmasked values. */

@@ -1,6 +1,6 @@
 import { backupOfMoment } from '@vivarium/contract';
 import type { PastTree } from '@vivarium/observe';
-import { apiError } from '../../base/faults.ts';
+import { noRight } from '../../base/faults.ts';
 import type { EnsembleAuthorizer, Principal } from '../../base/principal.ts';
 import { kindsOf } from '../../tree/node-kind.ts';
 import { replicaTree } from '../../tree/replica-tree.ts';
@@ -15,7 +15,7 @@ import { type JobSpec, momentOf } from './job-spec.ts';
 export function permitMoments(may: EnsembleAuthorizer, principal: Principal, request: unknown): void {
   const { at, with: later } = (request ?? {}) as { at?: unknown; with?: unknown };
   const hasBackup = [at, later].some((each) => typeof each === 'string' && backupOfMoment(each) !== null);
-  if (hasBackup && !may(principal, 'backup')) throw apiError('NO_RIGHT', { about: 'backup' });
+  if (hasBackup && !may(principal, 'backup')) throw noRight('backup');
 }
 
 /** Whether a job reads an earlier tree or an undo record instead of the live tree. */

@@ -16,6 +16,7 @@ import { idOf } from '../../base/principal.ts';
 import { SerialQueue } from '../../base/serial-queue.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import { diskFault } from '../../storage/files/disk-fault.ts';
+import type { ChangeFacts } from '../guard/confirmations.ts';
 import type { WriteSession } from '../znodes/write-session.ts';
 import { Job } from './job.ts';
 import { sourceEnsembleOf, type UndoScope } from './job-paths.ts';
@@ -35,13 +36,19 @@ const ID = /^[a-z0-9-]{1,40}$/;
 export type JobHandler<Kind extends JobKind = JobKind> = (job: Job<Kind>) => Promise<void>;
 export type JobHandlers = { readonly [Kind in JobKind]: JobHandler<Kind> };
 
+/**
+ * The checks that only one kind of request needs. They run after those of the author's rights and the safe mode, and
+ * return the facts that may need a confirmation.
+ */
+export type Verify = () => Promise<ChangeFacts | undefined>;
+
 /** Decides whether a job may run, and throws if not. */
 export interface JobGate {
   /** Is asked at each start and resume. */
   permit(spec: JobSpec): void;
   permitRestored(spec: JobSpec): Promise<void>;
   /** @param resumed the job's last state, if it has run before */
-  permitWrites(spec: JobSpec, resumed?: JobView): Promise<void>;
+  permitWrites(spec: JobSpec, known?: ChangeFacts, resumed?: JobView): Promise<void>;
   /** Resolves once a job that has started may do its work. */
   admit(job: Job): Promise<void>;
   /** Is told when a job has ended, whether or not it was admitted. */
@@ -154,13 +161,12 @@ export class JobRunner {
   }
 
   /**
-   * @param verify checks the request further, once its author is known to have the rights
    * @param session replaces the dashboard's session. A resumed job does not get it, because anybody may resume.
    * @throws TOO_MANY_JOBS, PLAN_NOT_READY, SHELL_ENDED, and the errors of `JobChecks` and of `verify`
    */
   async start<Kind extends JobKind>(
     given: JobSpec<Kind>,
-    verify?: () => Promise<void> | void,
+    verify?: Verify,
     session?: WriteSession,
   ): Promise<JobView> {
     const spec = given as JobSpec;
@@ -169,19 +175,19 @@ export class JobRunner {
   }
 
   /** Throws what `start` would, except for a missing unlock or reason. It starts nothing. */
-  rehearse(spec: JobSpec, verify: () => Promise<void>): Promise<void> {
+  rehearse(spec: JobSpec, verify: Verify): Promise<void> {
     return this.#permit({ ...spec, author: { ...spec.author, isRehearsing: true } }, verify);
   }
 
-  async #permit(spec: JobSpec, verify?: () => Promise<void> | void): Promise<void> {
+  async #permit(spec: JobSpec, verify?: Verify): Promise<void> {
     this.#options.checks?.permit(spec);
     // A preview that was made with a shell's logins is valid only with them.
     const owner = this.spec(previewOf(spec) ?? '')?.loginOwner;
     if (owner !== undefined && owner !== spec.loginOwner)
       throw apiError(owner === idOf(spec.author) ? 'SHELL_ENDED' : 'PLAN_NOT_READY');
     await this.#options.checks?.permitRestored(spec);
-    await verify?.();
-    await this.#options.checks?.permitWrites(spec);
+    const known = await verify?.();
+    await this.#options.checks?.permitWrites(spec, known);
   }
 
   /** @throws NOT_FOUND, JOB_ENDED */
@@ -207,7 +213,7 @@ export class JobRunner {
     const guard = { ...confirmedBefore(before.author, author), ...author.guard };
     const spec = { ...before, ...scope, author: { ...author, guard } };
     this.#options.checks?.permit(spec);
-    await this.#options.checks?.permitWrites(spec, this.view(id));
+    await this.#options.checks?.permitWrites(spec, {}, this.view(id));
     // Another request may have resumed the job meanwhile.
     if (!this.view(id).canResume) throw apiError('JOB_ENDED');
     return this.#begin(id, spec);

@@ -72,7 +72,7 @@ export const storedView = Type.Object({
   ]),
   uncheckedMembers: Type.Optional(Type.Array(Type.String())),
   usesMasked: Type.Optional(Type.Boolean()),
-} satisfies Record<Exclude<keyof JobView, 'plan' | 'holdsBack'>, TSchema>);
+} satisfies Record<Exclude<keyof JobView, 'plan' | 'holdsBack' | 'confirmations'>, TSchema>);
 
 /** A line of `items.jsonl`. */
 export const storedItem = Type.Object({

@@ -9,6 +9,7 @@ import { reportProblem } from '../../storage/files/data-file.ts';
 import { JsonFile } from '../../storage/files/json-file.ts';
 import { JsonLines } from '../../storage/files/json-lines.ts';
 import { endsEarly } from '../../storage/files/whole-lines.ts';
+import { withDetails } from '../../storage/upgrade/faults.ts';
 import { wholeExport } from './export-file.ts';
 import type { Job } from './job.ts';
 import { storedItem, storedView } from './job-schemas.ts';
@@ -81,7 +82,11 @@ export async function writeStoredJob(dir: string, job: Job): Promise<void> {
   if (job.isOver) await itemsFile(dir).replace(job.items);
   // A request for approval does not survive a restart, so its plan is not stored. Nor does a reader.
   const { plan: _, holdsBack: __, ...view } = job.view;
-  await jobFile(dir).write({ view, spec: job.spec });
+  await jobFile(dir).write({ view: withoutDetails(view), spec: job.spec });
+}
+
+function withoutDetails(view: JobView): JobView {
+  return { ...view, fault: withoutExtras(storedView.properties.fault, view.fault) as JobView['fault'] };
 }
 
 /**
@@ -92,6 +97,7 @@ export async function readStoredJob(dir: string): Promise<StoredJob | null> {
   const stored = await jobFile(dir).read().catch(nullIf(StoredFileError));
   if (stored === null) return null;
   const { view } = stored;
+  view.fault &&= withDetails(view.fault);
   const { path } = itemsFile(dir);
   if (view.endedAtMs !== null && view.items > 0 && (await endsEarly(path))) reportProblem(path, 'cut');
   if (view.fileBytes === null) return stored;
@@ -113,7 +119,10 @@ export async function recountStoredJob(
   const counted = await recounted(view, auditPath).catch(nullIfSystemError);
   if (counted === null) return stored;
   const next = { view: counted, spec, isRecounted: true };
-  await jobFile(dir).write(next).catch(nullIf(StoredFileError)).catch(nullIfSystemError);
+  await jobFile(dir)
+    .write({ ...next, view: withoutDetails(counted) })
+    .catch(nullIf(StoredFileError))
+    .catch(nullIfSystemError);
   return next;
 }
 

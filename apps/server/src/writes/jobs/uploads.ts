@@ -11,7 +11,7 @@ import {
   WRITE_BYTES_MAX,
 } from '@vivarium/contract';
 import { makeFolder, nullIf, nullIfSystemError, rename } from '@vivarium/platform';
-import { apiError, FaultError, tooLarge } from '../../base/faults.ts';
+import { apiError, badUpload, FaultError, tooLarge } from '../../base/faults.ts';
 import { diskFault } from '../../storage/files/disk-fault.ts';
 import { endsEarly, readOn } from '../../storage/files/whole-lines.ts';
 import { convertApart } from '../transfer/convert-apart.ts';
@@ -101,8 +101,7 @@ export class UploadStore {
     try {
       await makeFolder(this.#dir);
       const bytes = await this.#receive(body, received);
-      if (bytes < LFS_POINTER_BYTES_MAX && isLfsPointer(await readFile(received)))
-        throw apiError('BAD_UPLOAD', { about: 'LFS' });
+      if (bytes < LFS_POINTER_BYTES_MAX && isLfsPointer(await readFile(received))) throw badUpload('LFS');
       let conversion = await this.#convert(id, received, choice);
       // The servers log a request that they refuse, so they are asked only if the file needs more than the default.
       if ((await this.#hasLargeValues(id)) && (await mayExceedDefault(client)))

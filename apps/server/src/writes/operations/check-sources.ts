@@ -1,6 +1,6 @@
 import { type ImportPlanBody, isFolderFormat } from '@vivarium/contract';
 import { isWithin } from '@vivarium/jute';
-import { apiError, FaultError } from '../../base/faults.ts';
+import { apiError, badUpload, FaultError } from '../../base/faults.ts';
 import type { UploadStore } from '../jobs/uploads.ts';
 import { placeOfSource } from './import-sources.ts';
 import { checkPrunable } from './prunable-upload.ts';
@@ -34,7 +34,7 @@ export async function checkSources(
         checkPrunable({ ...head, nodes }, placeOfSource(head, target, ids.length), body.confirmRoot);
       // An earlier source's value would be written in place of the entry that cannot be read.
       const [failure] = index === 0 ? [] : await uploads.failures(id);
-      if (failure !== undefined) throw apiError('BAD_UPLOAD', { about: `${failure.code} ${failure.line}` });
+      if (failure !== undefined) throw badUpload(failure.code, { line: failure.line });
     } catch (error) {
       if (!(error instanceof FaultError) || ids.length === 1) throw error;
       throw new FaultError({ about: id, ...error.fault });

@@ -10,7 +10,6 @@ import { replicaTree } from '../../tree/replica-tree.ts';
 import { orNull, type Refusal, type TreeReader } from '../../tree/tree-reader.ts';
 import { UsageEvaluator, whyOwned } from '../../tree/unused.ts';
 import { collectFromTree, type Visit } from '../../tree/walk.ts';
-import { ALWAYS_PROTECTED } from '../guard/always-protected.ts';
 import type { Job } from '../jobs/job.ts';
 import type { JobContext } from '../jobs/job-context.ts';
 import { readSubtree, STATS_ONLY, type SubtreeNode, syncWithLeader, upToDate } from '../jobs/read-subtree.ts';
@@ -52,7 +51,7 @@ export async function chooseCleanup(job: Job<'cleanupPlan'>, context: JobContext
   const skipped: [string, string][] = [];
   const system = context.writes.isKeeperSystem(KEEPER_SYSTEM_PATH) ? [KEEPER_SYSTEM_PATH] : [];
   // A request confirms only the protected prefix that contains its path.
-  const prefixes = [ALWAYS_PROTECTED, ...system, ...context.writes.safeMode.view.prefixes].filter(
+  const prefixes = [...system, ...context.writes.safeMode.view.prefixes].filter(
     (prefix) => !isWithin(top, prefix),
   );
   const survey: Survey = {

@@ -2,7 +2,7 @@ import { isMaskedAcl } from '@vivarium/contract';
 import { movedPath } from '@vivarium/jute';
 import { permitAclCopy } from '../../auth/access/acl-hashes.ts';
 import { maskPredicateFor } from '../../auth/access/masks.ts';
-import { apiError } from '../../base/faults.ts';
+import { apiError, noRight } from '../../base/faults.ts';
 import { systemPathOf } from '../jobs/ensemble-handles.ts';
 import type { JobContext } from '../jobs/job-context.ts';
 import { readSubtree, STATS_ONLY, type SubtreeNode, sourceNodeOf } from '../jobs/read-subtree.ts';
@@ -70,7 +70,7 @@ export async function planCopy(planning: PlannerContext<'copyPlan' | 'copy' | 'm
     only,
   })) {
     const isSourceMasked = maskPredicateFor(sourceEnsemble, job.author);
-    if (chunk.some(({ path }) => isSourceMasked(path))) throw apiError('NO_RIGHT', { about: 'reveal' });
+    if (chunk.some(({ path }) => isSourceMasked(path))) throw noRight('reveal');
     for (const node of chunk) {
       const { path, stat, made, acl, fault } = node;
       if (node.hasStat && hasChanged(path, stat)) throw apiError('SUBTREE_CHANGED');

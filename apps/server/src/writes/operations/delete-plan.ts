@@ -1,8 +1,6 @@
 import { createHash, type Hash } from 'node:crypto';
-import { type JobView, TYPED_NAME_ABOVE } from '@vivarium/contract';
-import { hex64, nameOf } from '@vivarium/jute';
+import { hex64 } from '@vivarium/jute';
 import { apiError } from '../../base/faults.ts';
-import { countOf } from '../jobs/job-counts.ts';
 import { readSubtree, STATS_ONLY, type SubtreeNode, sizeOf, sourceNodeOf } from '../jobs/read-subtree.ts';
 import { isTooFar, SequenceCounters } from '../jobs/sequence-counters.ts';
 import type { PlannerContext } from '../plans/plan-draft.ts';
@@ -54,17 +52,6 @@ export async function planDelete(planning: PlannerContext<'deletePlan' | 'delete
   await planDeletes(planning, checks, [nodes.reverse()], (stat) =>
     isUnseen ? { czxid: stat.czxid } : { numChildren: stat.numChildren, ...contentOf(stat) },
   );
-}
-
-/** Checks that the user has confirmed all that a finished preview asks for. @throws WRONG_NAME, EPHEMERALS_INSIDE */
-export function checkDeleteIntent(
-  { path, total, counts }: JobView,
-  { typedName, ephemeralsToo }: { readonly typedName?: string | undefined; readonly ephemeralsToo?: boolean },
-): void {
-  const name = nameOf(path);
-  if ((total ?? 0) - countOf({ counts }, 'remaining') > TYPED_NAME_ABOVE && typedName !== name)
-    throw apiError('WRONG_NAME', { about: name });
-  if (countOf({ counts }, 'ephemeral') > 0 && ephemeralsToo !== true) throw apiError('EPHEMERALS_INSIDE');
 }
 
 function digestNode(digest: Hash, { path, stat, fault }: SubtreeNode): void {

@@ -1,13 +1,13 @@
 import { isReadOnlyJob, isTooLargeToUndo } from '@vivarium/contract';
 import { nullIfSystemError } from '@vivarium/platform';
 import { apiError } from '../../base/faults.ts';
+import { requireConfirmed } from '../guard/confirmations.ts';
 import type { Job } from '../jobs/job.ts';
 import type { JobContext } from '../jobs/job-context.ts';
 import { countsOf } from '../jobs/job-counts.ts';
 import { readsPast } from '../jobs/job-moment.ts';
 import { type JobRunner, timeOfId } from '../jobs/job-runner.ts';
 import { type JobSpec, mayPrune, previewOf, ticksOf } from '../jobs/job-spec.ts';
-import { requireConfirmed } from '../znodes/write-limits.ts';
 import { PlanDraft, type Planner, PlanTally } from './plan-draft.ts';
 import { PlanWriter, prunePlans, StoredPlan } from './plan-file.ts';
 import { storeSelected } from './selected-plan.ts';
@@ -39,7 +39,8 @@ export async function makePlan(job: Job, context: JobContext, planner: Planner):
     // A refusal that is only predicted stops no script: the record is whole, and the servers may not check at all.
     const lacksRecord = report.counted('noUndo') > 0 || isTooLargeToUndo(report.counts);
     if (lacksRecord && !mayLackUndo(job.spec, jobs)) throw apiError('NO_UNDO');
-    if (!isReadOnlyJob(job.spec.kind)) requireConfirmed(job.view.uncheckedMembers ?? [], job.author);
+    if (!isReadOnlyJob(job.spec.kind))
+      requireConfirmed({ uncheckedMembers: job.view.uncheckedMembers }, job.author.guard);
     const plan = await writer.complete({
       counts: report.counts,
       znodes: draft.znodes,

@@ -25,14 +25,17 @@ export function rowOf({ path: from, target, body }: JobSpec, { op, path }: Plann
   return isMoved ? { op, path, movedTo: movedPath(path, from, target) } : { op, path };
 }
 
-/** Returns a finished preview with the counts of its ticked rows. @throws PLAN_NOT_READY */
+/** Returns a finished preview with the counts of its ticked rows, and of no changes unless it `overwrites`. @throws PLAN_NOT_READY */
 export async function selectedView(
   jobs: JobRunner,
   preview: JobView,
   ticks: PlanTicks | undefined,
+  overwrites = true,
 ): Promise<JobView> {
-  if (ticks === undefined) return preview;
-  const { counts, znodes } = await narrow(jobs, preview.id, ticks, async () => undefined);
+  if (ticks === undefined && overwrites) return preview;
+  const isTicked = tickedBy(ticks ?? {});
+  const isChecked = (row: TickableRow): boolean => isTicked(row) && (overwrites || row.op !== 'change');
+  const { counts, znodes } = await narrow(jobs, preview.id, isChecked, async () => undefined);
   return { ...preview, counts, done: znodes, total: znodes };
 }
 
@@ -48,7 +51,9 @@ export async function storeSelected(
 ): Promise<StoredPlan> {
   const writer = await PlanWriter.open(dir);
   try {
-    return await writer.complete(await narrow(jobs, preview, ticks, (steps) => writer.append(steps)));
+    return await writer.complete(
+      await narrow(jobs, preview, tickedBy(ticks), (steps) => writer.append(steps)),
+    );
   } catch (error) {
     // The first error says why there is no plan.
     await writer.discard().catch(nullIfSystemError);
@@ -63,7 +68,7 @@ export async function selectedRoots(jobs: JobRunner, spec: JobSpec): Promise<str
   if (preview === undefined || ticks === undefined) return undefined;
   const scope = new Set(writtenPaths(spec));
   const paths: string[] = [];
-  await narrow(jobs, preview, ticks, async (steps) => {
+  await narrow(jobs, preview, tickedBy(ticks), async (steps) => {
     for (const step of steps)
       if (step.op !== 'none' && step.op !== 'counter' && !isCheck(step) && isWithinAny(step.path, scope))
         paths.push(step.path);
@@ -75,13 +80,12 @@ export async function selectedRoots(jobs: JobRunner, spec: JobSpec): Promise<str
 async function narrow(
   jobs: JobRunner,
   id: string,
-  ticks: PlanTicks,
+  isChecked: (row: TickableRow) => boolean,
   store: (steps: readonly PlannedStep[]) => Promise<void>,
 ): Promise<Omit<PlanSummary, 'sha256'>> {
   const [spec, plan] = [jobs.spec(id), await StoredPlan.open(jobs.folder(id))];
   if (spec === null || plan === null) throw apiError('PLAN_NOT_READY');
   await plan.verify();
-  const isChecked = tickedBy(ticks);
   const tally = new Tally(plan.summary);
   const stays = (step: PlannedStep): boolean =>
     step.op === 'none' || isCheck(step) || tally.see(step, isChecked(rowOf(spec, step)));

@@ -5,6 +5,7 @@ import { requireReveal } from '../../auth/access/masks.ts';
 import { recordMaskedUse, recordUnmask } from '../../auth/access/record-reveal.ts';
 import type { Author } from '../../base/author.ts';
 import { apiError } from '../../base/faults.ts';
+import { requireConfirmed } from '../guard/confirmations.ts';
 import type { Job } from '../jobs/job.ts';
 import type { JobContext } from '../jobs/job-context.ts';
 import type { JobSpec } from '../jobs/job-spec.ts';
@@ -33,31 +34,32 @@ export function unmaskTestOf({ id, spec }: NamedJob, { ensembleHandles }: Unmask
 /**
  * Decides about a write that puts masked values at `paths`, which have no mask. A copy, move or import is refused. A
  * restore or an undo must stay possible during an incident, so it needs the right `reveal` and a confirmation.
+ * Returns the masks that would hide the values.
  *
- * @throws MASK_NEEDED, NO_RIGHT, UNMASKS
+ * @throws MASK_NEEDED, NO_RIGHT
  */
 export function permitUnmasking(
   { ensembleHandles, chroot }: UnmaskContext,
   kind: JobKind,
   paths: readonly string[],
   author: Author,
-): void {
-  if (paths.length === 0) return;
+): string[] {
+  if (paths.length === 0) return [];
   const tops = topmostPaths(paths);
   // The configuration file names paths with their chroot.
-  const about = (tops.length > MASKS_NAMED ? [commonAncestor(tops)] : tops)
-    .map((path) => movedPath(path, '/', chroot || '/'))
-    .join(', ');
-  if (kind !== 'restore' && kind !== 'undo') throw apiError('MASK_NEEDED', { about });
+  const masks = (tops.length > MASKS_NAMED ? [commonAncestor(tops)] : tops).map((path) =>
+    movedPath(path, '/', chroot || '/'),
+  );
+  if (kind !== 'restore' && kind !== 'undo') throw apiError('MASK_NEEDED', { about: masks.join(', ') });
   requireReveal(ensembleHandles.current.may(author, 'reveal'));
-  if (author.guard?.unmask !== true) throw apiError('UNMASKS', { about });
+  return masks;
 }
 
 export interface MaskCheck {
   /** @throws SUBTREE_CHANGED if the plan of a restore lacks the warning about a masked value; NO_RIGHT, HASH_HIDDEN */
   add(step: PlannedStep): void;
-  /** Returns the paths at which the steps make masked values visible. @throws the errors of `permitUnmasking` */
-  permit(): string[];
+  /** The paths at which the steps so far make masked values visible. */
+  readonly paths: string[];
 }
 
 /** Returns a check of a plan's steps against the current masks; null if none of them can expose a masked value or a hash. */
@@ -76,7 +78,11 @@ export function maskCheckOf(job: NamedJob, context: UnmaskContext, plan: StoredP
   const { isMasked } = context.ensembleHandles.current.rules();
   const mayReveal = source.may(author, 'reveal');
   const paths: string[] = [];
+  const exposesValue = (step: PlannedStep, isWarned: boolean): boolean =>
+    // An import's steps do not say where their values were, so only its preview knows whether they were masked.
+    TRACED.includes(kind) ? writesValue(step) && unmasks(step) : isWarned && !isMasked(step.path);
   return {
+    paths,
     add(step) {
       if (step.op === 'create' && step.inheritsAcl)
         permitAclCopy(current, current, author, parentOf(step.path), step.acl);
@@ -85,14 +91,9 @@ export function maskCheckOf(job: NamedJob, context: UnmaskContext, plan: StoredP
         permitAclCopy(source, current, author, step.from, step.acl);
       }
       const isWarned = step.warnings?.includes('unmasked') === true;
-      if (!(TRACED.includes(kind) ? writesValue(step) && unmasks(step) : isWarned && !isMasked(step.path)))
-        return;
+      if (!exposesValue(step, isWarned)) return;
       if (kind === 'restore' && !isWarned) throw apiError('SUBTREE_CHANGED');
       paths.push(step.path);
-    },
-    permit() {
-      permitUnmasking(context, kind, paths, author);
-      return paths;
     },
   };
 }
@@ -107,7 +108,9 @@ export async function permitSteps(
   const check = maskCheckOf(job, context, plan);
   if (check === null) return [];
   for await (const step of steps) check.add(step);
-  return check.permit();
+  const { kind, author } = job.spec;
+  requireConfirmed({ unmasked: permitUnmasking(context, kind, check.paths, author) }, author.guard);
+  return check.paths;
 }
 
 /** Runs `permitSteps` before a job's first write, and audits what it does with masked values. @throws AUDIT_FAILED */

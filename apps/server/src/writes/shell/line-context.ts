@@ -1,6 +1,7 @@
 import type { AclView, Fault, ShellConsent, ShellQuestion, UndoOffer } from '@vivarium/contract';
 import type { Author } from '../../base/author.ts';
-import { apiError } from '../../base/faults.ts';
+import { unconfirmed } from '../../base/faults.ts';
+import { missingConfirmations } from '../guard/confirmations.ts';
 import type { GuardedWrites } from '../guard/guarded-writes.ts';
 import type { JobRunner } from '../jobs/job-runner.ts';
 import type { WriteSession } from '../znodes/write-session.ts';
@@ -43,8 +44,7 @@ export function confirmFinal(
   { author, consent }: Pick<LineContext, 'author' | 'consent'>,
   question: ShellQuestion,
 ): void {
-  if (author.guard?.irreversible === true) return;
-  throw consent === undefined
-    ? apiError('IRREVERSIBLE', { about: question.path })
-    : new ConfirmationRequiredError(question);
+  const [missing] = missingConfirmations({ finalPath: question.path }, author.guard);
+  if (missing === undefined) return;
+  throw consent === undefined ? unconfirmed(missing) : new ConfirmationRequiredError(question);
 }

@@ -17,7 +17,7 @@ import {
   Shell,
   type TreeWriter,
 } from '@vivarium/shell';
-import { apiError } from '../../base/faults.ts';
+import { apiError, noRight } from '../../base/faults.ts';
 import { SerialQueue } from '../../base/serial-queue.ts';
 import type { EnsembleClients } from '../../source/connection/ensemble-clients.ts';
 import type { ShellClient } from '../../source/connection/shell-client.ts';
@@ -83,7 +83,7 @@ export class ShellSession {
       timeZone,
       hides: isMasked,
       writer: () => {
-        if (this.#writer === null) throw apiError('NO_RIGHT', { about: 'edit' });
+        if (this.#writer === null) throw noRight('edit');
         return this.#writer;
       },
       unavailable: UNAVAILABLE,

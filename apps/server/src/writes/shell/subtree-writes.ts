@@ -5,9 +5,9 @@ import { ErrorCode } from '@vivarium/jute';
 import type { TreeWriter } from '@vivarium/shell';
 import { apiError, FaultError } from '../../base/faults.ts';
 import { idOf } from '../../base/principal.ts';
+import { requireConfirmed } from '../guard/confirmations.ts';
 import { countOf } from '../jobs/job-counts.ts';
 import type { JobBodies } from '../jobs/job-spec.ts';
-import { checkDeleteIntent } from '../operations/delete-plan.ts';
 import { selectedView } from '../plans/selected-plan.ts';
 import { ConfirmationRequiredError, confirmFinal, type LineContext } from './line-context.ts';
 import { stepsLeftByZkCli } from './refused-deletes.ts';
@@ -38,7 +38,7 @@ export function subtreeWrites(context: LineContext): Pick<TreeWriter, 'deleteAll
       if (consent !== undefined) {
         if (path === '/') throw apiError('ROOT_UNDELETABLE');
         const plan = await reviewed(context, 'deletePlan', { path });
-        checkDeleteIntent(await selectedView(jobs, plan, consent.ticks), consent);
+        requireConfirmed({ plan: await selectedView(jobs, plan, consent.ticks) }, consent);
         await executePlan(context, 'delete', { path, plan: plan.id, digest: plan.digest ?? '', ...checked });
         return true;
       }
@@ -51,7 +51,7 @@ export function subtreeWrites(context: LineContext): Pick<TreeWriter, 'deleteAll
       const left = await stepsLeftByZkCli(context, plan, batch);
       if (left.reduce((sum, { start, end }) => sum + end - start, 0) === plan.total) return false;
       confirmIrreversible(context, plan);
-      checkDeleteIntent(plan, { typedName: context.typedName, ephemeralsToo: true });
+      requireConfirmed({ plan }, { typedName: context.typedName, ephemeralsToo: true });
       const request = { path, plan: plan.id, digest: plan.digest ?? '', isUnseen: true, left };
       return (await executePlan(context, 'delete', request)).fault === null;
     },

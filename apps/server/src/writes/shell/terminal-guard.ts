@@ -2,10 +2,10 @@
 // command before the command sends anything.
 import { isSecret } from '@vivarium/applications';
 import { parseSessionTarget } from '@vivarium/client';
+import { protectingPrefix } from '@vivarium/contract';
 import { isWithin, shellWord } from '@vivarium/jute';
 import { countsPath, limitsPath, type ParsedCommand, ShellError } from '@vivarium/shell';
 import { maskRulesOf } from '../../auth/access/rules.ts';
-import { protectedBelow } from '../../base/chroot.ts';
 import {
   guardsFrom,
   hostKeysOf,
@@ -13,9 +13,8 @@ import {
   type ResolvedFile,
   resolveEnsemble,
 } from '../../source/connection/resolve-ensemble.ts';
-import { ALWAYS_PROTECTED } from '../guard/always-protected.ts';
+import { protectedPaths } from '../guard/always-protected.ts';
 import { modeInFile } from '../guard/decide-mode.ts';
-import { protectingPrefix } from '../guard/safe-mode.ts';
 import { CONFIG_PATH, pathOf, writesSubtree } from './command-paths.ts';
 
 /** The safeguards that the user has lifted with flags. */
@@ -106,7 +105,7 @@ function guardsOf(entry: ResolvedEnsemble): AddressGuards {
   const { chroot = '/', writes, twins } = entry;
   return {
     lock: lockOf(entry),
-    prefixes: [...protectedBelow(chroot, [ALWAYS_PROTECTED, ...writes.protect]), ...twins.protect],
+    prefixes: protectedPaths(chroot, writes.protect, twins.protect),
     isMasked: maskRulesOf(entry, isSecret, twins).isMasked,
   };
 }
@@ -130,7 +129,7 @@ function guardsAfterConnect({ chosen, entries }: ResolvedFile, address: string):
   const locks = involved.map((each) => lockOf(resolveEnsemble(each, entries)));
   return {
     lock: locks.find((lock) => lock !== null) ?? null,
-    prefixes: [...protectedBelow(chroot, [ALWAYS_PROTECTED]), ...twins.protect],
+    prefixes: protectedPaths(chroot, [], twins.protect),
     isMasked: maskRulesOf({ mask: [], maskSecrets, chroot }, isSecret, twins).isMasked,
   };
 }

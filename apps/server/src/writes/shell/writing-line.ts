@@ -3,7 +3,7 @@ import { isWithin } from '@vivarium/jute';
 import type { Plan, TreeWriter } from '@vivarium/shell';
 import type { EnsembleRules } from '../../auth/access/rules.ts';
 import type { Author } from '../../base/author.ts';
-import { apiError, FaultError } from '../../base/faults.ts';
+import { apiError, FaultError, noRight } from '../../base/faults.ts';
 import { sha256 } from '../../storage/audit/audit-log.ts';
 import { type RequestedAclDeps, requestedAcl } from '../acl/requested-acl.ts';
 import type { GuardedWrites, WriteRight } from '../guard/guarded-writes.ts';
@@ -18,7 +18,7 @@ import { znodeWrites } from './znode-writes.ts';
 export interface WritingDeps extends RequestedAclDeps {
   readonly writes: GuardedWrites;
   readonly jobs: JobRunner;
-  readonly permitHarm: HarmCheck;
+  readonly findHarm: HarmCheck;
   /** Returns the restrictions that the configuration file currently puts on this ensemble, such as masked values. */
   readonly rules: () => EnsembleRules;
 }
@@ -39,9 +39,10 @@ export async function runWriting(
 ): Promise<ShellReply> {
   const { line, plan, author, consent, typedName } = requested;
   permit(deps, requested);
-  const change = changeOf(requested);
-  if (change !== undefined) await deps.permitHarm([pathOf(plan)], change, author);
   const { writes, jobs } = deps;
+  const change = changeOf(requested);
+  const harm = change && (await deps.findHarm([pathOf(plan)], change, author));
+  if (harm !== undefined) writes.confirm(harm.path, harm, author);
   const made: LineContext['made'] = {};
   const warnings: Fault[] = [];
   const writerOf = (signal: AbortSignal): TreeWriter => {
@@ -93,7 +94,7 @@ function permit({ writes, may, rules }: WritingDeps, { plan, author, consent }: 
   const right = rightOf(plan);
   if (consent !== undefined) {
     // The other confirmations wait until it is known whether there is a question, so that the user is asked once.
-    if (!may(author, right, path)) throw apiError('NO_RIGHT', { about: right });
+    if (!may(author, right, path)) throw noRight(right);
     writes.safeMode.accept(author);
     return;
   }

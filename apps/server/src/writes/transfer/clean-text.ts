@@ -3,7 +3,7 @@ import { pipeline } from 'node:stream';
 import { createGunzip } from 'node:zlib';
 import { UPLOAD_BYTES_MAX } from '@vivarium/contract';
 import { hasCode, TextFileDecoder } from '@vivarium/platform';
-import { apiError, tooLarge } from '../../base/faults.ts';
+import { badUpload, tooLarge } from '../../base/faults.ts';
 import { fromLegacy, type LegacyEncoding, NotUtf8 } from './legacy-encoding.ts';
 
 const GZIP = Buffer.from([0x1f, 0x8b]);
@@ -16,7 +16,7 @@ const CHUNK = 262_144;
  *
  * @param encoding null for UTF-8 and UTF-16
  * @throws TOO_LARGE if the unpacked text is too large
- * @throws NotUtf8; BAD_UPLOAD with `about` set to `BINARY`, `TAR`, `NOT_UTF16 <line>` or `GZIP` (cannot be unpacked)
+ * @throws NotUtf8; BAD_UPLOAD of the kind BINARY, TAR, NOT_UTF16 or GZIP (cannot be unpacked)
  */
 export async function* cleanText(path: string, encoding: LegacyEncoding | null): AsyncGenerator<Buffer> {
   await using file = await open(path, 'r');
@@ -38,7 +38,7 @@ async function* unpacked(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> 
     }
   } catch (error) {
     if (!hasCode(error, 'Z_DATA_ERROR', 'Z_BUF_ERROR')) throw error;
-    throw apiError('BAD_UPLOAD', { about: 'GZIP' });
+    throw badUpload('GZIP');
   }
   if (bytes > UPLOAD_BYTES_MAX) throw tooLarge('UPLOAD');
 }
@@ -47,8 +47,8 @@ async function* utf8(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
   let chunk: Buffer = Buffer.alloc(0);
   const decoder = new TextFileDecoder(({ problem, line }) => {
     if (problem === 'utf-8') throw new NotUtf8(line, chunk);
-    if (problem === 'utf-16') throw apiError('BAD_UPLOAD', { about: `NOT_UTF16 ${line}` });
-    throw apiError('BAD_UPLOAD', { about: isTar(chunk) ? 'TAR' : 'BINARY' });
+    if (problem === 'utf-16') throw badUpload('NOT_UTF16', { line });
+    throw badUpload(isTar(chunk) ? 'TAR' : 'BINARY');
   });
   for await (chunk of chunks) yield decoder.write(chunk);
   yield decoder.end();

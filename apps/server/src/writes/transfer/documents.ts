@@ -1,5 +1,5 @@
 import { ACTIVE_PROFILE_KEY, DEFAULT_PROFILE, PROFILE_CONDITION_KEY, SpringProfiles } from '@vivarium/config';
-import { apiError, type FaultError } from '../../base/faults.ts';
+import { badUpload, type FaultError } from '../../base/faults.ts';
 import type { Findings } from './parsed-node.ts';
 
 /** Most profiles that an answer names. */
@@ -56,8 +56,7 @@ function ofOneProfile<Each extends Setting>(
   into: Findings,
 ): (Each[] | null)[] {
   const offered = profiles.offered.slice(0, OFFERED_MAX);
-  const refusal = (kind: string): FaultError =>
-    apiError('BAD_UPLOAD', { about: `${kind} ${offered.join(',')}` });
+  const refusal = (kind: string): FaultError => badUpload(kind, { values: offered });
   const chosen = wanted ?? profiles.active;
   if (chosen === null) throw refusal('PROFILE');
   if (!profiles.has(chosen)) throw refusal('UNKNOWN_PROFILE');

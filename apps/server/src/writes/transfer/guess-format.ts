@@ -60,9 +60,10 @@ export function readUnknownText(
   return undefined;
 }
 
-/** Returns the line that a fault such as `SYNTAX 2 TAB` names; 0 if it names none. */
+/** Returns the line that a reader could not parse; 0 for any other error. */
 function lineOf(error: FaultError | undefined): number {
-  return Number(/^(?:SYNTAX|QUOTES|LIST) (\d+)/.exec(error?.fault.about ?? '')?.[1] ?? 0);
+  const { kind = '', line = 0 } = error?.fault.details ?? {};
+  return ['SYNTAX', 'QUOTES', 'LIST'].includes(kind) ? line : 0;
 }
 
 /** Finds whether a line that cannot be part of a YAML value is `key=value`, and the first entry that is not. */

@@ -11,7 +11,7 @@ import {
 } from '@vivarium/contract';
 import { isWithin, parentOf, parentOrNull } from '@vivarium/jute';
 import { checkPath, ShellError } from '@vivarium/shell';
-import { apiError, tooLarge } from '../../base/faults.ts';
+import { badUpload, tooLarge } from '../../base/faults.ts';
 import { ALWAYS_PROTECTED } from '../guard/always-protected.ts';
 import { limitOfPath } from '../znodes/write-limits.ts';
 import { ImportSize } from './import-size.ts';
@@ -105,8 +105,7 @@ export class ImportSink implements Findings {
     const dataBytes = data?.length ?? 0;
     const isRepeated = this.slices.has(path);
     // Writing either entry could replace the value that the user meant. An export or an archive lists its failures instead.
-    if (isRepeated && line > 0 && this.format !== 'vivarium')
-      throw apiError('BAD_UPLOAD', { about: `REPEATED ${line}` });
+    if (isRepeated && line > 0 && this.format !== 'vivarium') throw badUpload('REPEATED', { line });
     if (isRepeated || createRequestBytes(path, dataBytes, acl ?? undefined) > this.requestBytesMax) {
       this.found(isRepeated ? 'REPEATED' : 'DATA_BYTES', line, path);
       return false;

@@ -1,6 +1,6 @@
 import { Tokenizer, TokenType } from '@streamparser/json';
 import { PATH_DEPTH_MAX, WRITE_BYTES_MAX } from '@vivarium/contract';
-import { apiError, FaultError, tooLarge } from '../../base/faults.ts';
+import { badUpload, FaultError, tooLarge } from '../../base/faults.ts';
 import type { FormatReader } from './parsed-node.ts';
 import type { MappingEntry, Value } from './plain-tree.ts';
 import { FENCE, SPECIAL_SPACE_AT_EDGE, syntaxFault } from './syntax-fault.ts';
@@ -55,8 +55,7 @@ export class JsonReader implements FormatReader {
     grammar.next();
     this.#tokenizer.onToken = ({ token: kind, value, offset }) => {
       this.#countTo(offset - this.#pieceAt);
-      if (this.#isOver && kind === TokenType.LEFT_BRACE)
-        throw apiError('BAD_UPLOAD', { about: `LIST ${this.#line}` });
+      if (this.#isOver && kind === TokenType.LEFT_BRACE) throw badUpload('LIST', { line: this.#line });
       if (this.#isOver) throw syntaxFault(this.#line, 'AFTER_END');
       this.#isOver = grammar.next({ kind, text: String(value), line: this.#line }).done === true;
     };

@@ -1,7 +1,7 @@
 import { TokenType } from '@streamparser/json';
 import { type AclView, PATH_DEPTH_MAX } from '@vivarium/contract';
 import { Perms } from '@vivarium/jute';
-import { apiError, tooLarge } from '../../base/faults.ts';
+import { badUpload, tooLarge } from '../../base/faults.ts';
 import { isSession } from '../../tree/node-kind.ts';
 import { entries, type Grammar, JsonReader, parseItems, parseValue, type Token } from './json-tokens.ts';
 import { aclEntry, bytesOf } from './node-line.ts';
@@ -55,7 +55,7 @@ function* branch(path: string, start: Token, into: Findings, depth = 1): Grammar
  * export that another tool has wrapped in the array.
  */
 function* listItem(start: Token, into: Findings): Grammar {
-  if (start.kind !== TokenType.LEFT_BRACE) throw apiError('BAD_UPLOAD', { about: `LIST ${start.line}` });
+  if (start.kind !== TokenType.LEFT_BRACE) throw badUpload('LIST', { line: start.line });
   const fields: [string, unknown][] = [];
   yield* entries(function* (key, first) {
     if (key === 't' && first.kind === TokenType.LEFT_BRACKET)
@@ -75,7 +75,7 @@ function* listItem(start: Token, into: Findings): Grammar {
   if (fields.length === 0) return;
   const record = Object.fromEntries(fields);
   if (into.format !== 'vivarium' && !isVivariumLine(JSON.stringify(record)))
-    throw apiError('BAD_UPLOAD', { about: `LIST ${start.line}` });
+    throw badUpload('LIST', { line: start.line });
   vivariumFields(record, start.line, into);
 }
 

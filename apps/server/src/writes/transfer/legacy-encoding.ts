@@ -2,7 +2,7 @@ import { isUtf8 } from 'node:buffer';
 import { TextDecoder } from 'node:util';
 import type { UploadResult } from '@vivarium/contract';
 import { type Bytes, decode } from '@vivarium/values';
-import { apiError, FaultError } from '../../base/faults.ts';
+import { badUpload, FaultError } from '../../base/faults.ts';
 
 export type LegacyEncoding = NonNullable<UploadResult['encoding']>['name'];
 
@@ -21,14 +21,14 @@ export class NotUtf8 extends FaultError {
     const lines = bytes.subarray(0, bytes.lastIndexOf('\n') + 1);
     const likely =
       decode(Uint8Array.from(isUtf8(lines) ? bytes : lines) as Bytes).steps[0] === 'gbk' ? 'gbk' : 'latin1';
-    super(apiError('BAD_UPLOAD', { about: `ENCODING ${line} ${likely}` }).fault);
+    super(badUpload('ENCODING', { line, values: [likely] }).fault);
     this.likely = likely;
   }
 }
 
 /**
  * Converts text to UTF-8.
- * @throws BAD_UPLOAD with `about` set to `NOT_GBK <line>`
+ * @throws BAD_UPLOAD of the kind NOT_GBK
  */
 export async function* fromLegacy(
   chunks: AsyncIterable<Buffer>,
@@ -39,7 +39,7 @@ export async function* fromLegacy(
   const checked = (text: string): Buffer => {
     const bad = text.indexOf('\ufffd');
     line += (bad < 0 ? text : text.slice(0, bad)).split('\n').length - 1;
-    if (bad >= 0) throw apiError('BAD_UPLOAD', { about: `NOT_GBK ${line}` });
+    if (bad >= 0) throw badUpload('NOT_GBK', { line });
     return Buffer.from(text);
   };
   // Without `stream`, some versions of Node.js decode the bytes 0x80 to 0x9f of Windows-1252 as control codes.

@@ -1,5 +1,5 @@
 import { lexYaml } from '@vivarium/values';
-import { apiError } from '../../base/faults.ts';
+import { badUpload } from '../../base/faults.ts';
 import type { Findings, UploadChoice } from './parsed-node.ts';
 import { syntaxFault, TEMPLATE_STATEMENT } from './syntax-fault.ts';
 
@@ -38,7 +38,7 @@ export function checkPlaceholders(text: string, into: Findings, name: string, is
     ? first
     : lines.findIndex((line) => PLACEHOLDER.test(line) && !IN_SENTENCE.test(line));
   if (unfilled >= 0 && !isChosen)
-    throw apiError('BAD_UPLOAD', { about: `UNFILLED ${unfilled + 1} ${format}` });
+    throw badUpload('UNFILLED', { line: unfilled + 1, values: [String(format)] });
   into.found('PLACEHOLDER', first + 1);
 }
 

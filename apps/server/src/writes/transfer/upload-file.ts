@@ -12,7 +12,7 @@ import {
 } from '@vivarium/contract';
 import { parentOf } from '@vivarium/jute';
 import { CloseStack } from '@vivarium/platform';
-import { apiError, tooLarge } from '../../base/faults.ts';
+import { badUpload, tooLarge } from '../../base/faults.ts';
 import { cleanText } from './clean-text.ts';
 import { detectFormat, START_BYTES } from './detect-format.ts';
 import { readUnknownText } from './guess-format.ts';
@@ -92,7 +92,7 @@ async function convert(
       ? await readArchive(from, intake, choice)
       : await readAll(from, intake, choice, encoding);
     if (intake.profile === undefined && (choice.profile ?? DEFAULT_PROFILE) !== DEFAULT_PROFILE)
-      throw apiError('BAD_UPLOAD', { about: 'NO_PROFILES' });
+      throw badUpload('NO_PROFILES');
     intake.settle();
     const isEmpty = intake.slices.size + intake.folders.size === 0;
     const [first] = intake.failures;
@@ -103,7 +103,7 @@ async function convert(
       ABOUT_VALUES.includes(first?.code ?? '');
     if (isEmpty && first?.code === 'PATH_BYTES') throw tooLarge(first.code);
     if (isEmpty && !isUnderstood)
-      throw apiError('BAD_UPLOAD', { about: first === undefined ? 'EMPTY' : `${first.code} ${first.line}` });
+      throw first === undefined ? badUpload('EMPTY') : badUpload(first.code, { line: first.line });
     const head = await writeAll(intake, scratch, to);
     // The stored count leaves out implied znodes, because `checkedHead` compares it with the others.
     return { ...head, ...reading, ...(intake.isRelative && { nodes: countWithParents(intake) }) };

@@ -1,6 +1,6 @@
 import { parseObject, sequenceCounterOf } from '@vivarium/base';
 import { OPEN_ACL } from '@vivarium/client';
-import { apiError } from '../../base/faults.ts';
+import { badUpload } from '../../base/faults.ts';
 import { matchesSchema } from '../../base/matches-schema.ts';
 import { leftOutRecord } from './left-out.ts';
 import { LineReader } from './line-reader.ts';
@@ -56,7 +56,7 @@ export function vivariumFields(fields: Fields, line: number, into: Findings): vo
     if (fields.excludePatterns !== undefined) {
       // Without its first line, a file does not say what the patterns are relative to.
       const record = { path: into.root, excludePatterns: fields.excludePatterns };
-      if (!matchesSchema(leftOutRecord, record)) throw apiError('BAD_UPLOAD', { about: `SYNTAX ${line}` });
+      if (!matchesSchema(leftOutRecord, record)) throw badUpload('SYNTAX', { line });
       into.leftOut.push(record);
     }
     const missed = Array.isArray(fields.missed) ? fields.missed : [];
@@ -69,7 +69,7 @@ export function vivariumFields(fields: Fields, line: number, into: Findings): vo
 
 function rootOf({ format, version, root }: Fields, line: number): string | null {
   const isKnown = format === 'vivarium-znodes' && Number(version) <= VERSION;
-  if (!isKnown) throw apiError('BAD_UPLOAD', { about: `VERSION ${line}` });
+  if (!isKnown) throw badUpload('VERSION', { line });
   return typeof root === 'string' && root.startsWith('/') ? root : null;
 }
 

@@ -1,5 +1,5 @@
 import { PROFILE_CONDITION_KEY } from '@vivarium/config';
-import { apiError } from '../../base/faults.ts';
+import { badUpload } from '../../base/faults.ts';
 import { effectiveSettings, type Setting } from './documents.ts';
 import type { Findings } from './parsed-node.ts';
 import { childPath, type Value } from './plain-tree.ts';
@@ -22,7 +22,7 @@ export function effectiveTrees(
 function leavesOf(of: Value, key: string, path: string): Setting[] {
   // A condition such as `!live` without quotes is a YAML tag. It must not pass for an absent condition.
   if (of.kind === 'unreadable' && PROFILE_CONDITION_KEY.test(key))
-    throw apiError('BAD_UPLOAD', { about: `${of.code} ${of.line}` });
+    throw badUpload(of.code, { line: of.line });
   if (of.kind !== 'map') return [{ key, path, value: textOf(of), line: of.line }];
   return of.entries.flatMap((entry) =>
     leavesOf(entry.value, [key, entry.key].filter(Boolean).join('.'), childPath(path, entry.key)),

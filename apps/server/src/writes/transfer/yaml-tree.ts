@@ -2,7 +2,7 @@ import { yamlMistakeOf } from '@vivarium/config';
 import { YAML_BYTES_MAX, YAML_VALUES_MAX } from '@vivarium/contract';
 import { parseYamlDocuments } from '@vivarium/values';
 import { Lexer, LineCounter, type YAMLError } from 'yaml';
-import { apiError, type FaultError, tooLarge } from '../../base/faults.ts';
+import { badUpload, type FaultError, tooLarge } from '../../base/faults.ts';
 import type { Findings, FormatReader, UploadChoice } from './parsed-node.ts';
 import { refuseBarePlaceholder } from './placeholders.ts';
 import { addValueTree, type Value } from './plain-tree.ts';
@@ -52,7 +52,7 @@ function readYaml(text: string, into: Findings, profile: string | undefined): vo
     if (error !== undefined) throw faultOf(error, text, lineAt);
     const tree = values.document(contents);
     if (tree.kind === 'null') continue;
-    if (tree.kind === 'list') throw apiError('BAD_UPLOAD', { about: `LIST ${tree.line}` });
+    if (tree.kind === 'list') throw badUpload('LIST', { line: tree.line });
     if (tree.kind !== 'map') {
       const [start = 0, end = 0] = contents?.range ?? [];
       const { cause, offset } = yamlMistakeOf({ code: 'IMPOSSIBLE', message: '', pos: [start, end] }, text);
@@ -91,6 +91,6 @@ function faultOf(error: YAMLError, text: string, lineAt: (offset: number) => num
   if (statement >= 0 && statement < lineAt(error.pos[0]) + 1) return syntaxFault(statement + 1, 'TEMPLATE');
   const { cause, offset } = yamlMistakeOf(error, text);
   if (cause !== 'FENCE' && UNQUOTED.includes(error.code))
-    return apiError('BAD_UPLOAD', { about: `QUOTES ${lineAt(error.pos[0])}` });
+    return badUpload('QUOTES', { line: lineAt(error.pos[0]) });
   return syntaxFault(lineAt(offset), cause);
 }

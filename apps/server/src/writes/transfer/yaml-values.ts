@@ -9,7 +9,7 @@ import {
   type Scalar,
   type YAMLMap,
 } from 'yaml';
-import { apiError, tooLarge } from '../../base/faults.ts';
+import { badUpload, tooLarge } from '../../base/faults.ts';
 import { bytesOf } from './node-line.ts';
 import type { MappingEntry, ParseProblem, Value } from './plain-tree.ts';
 import { SPECIAL_SPACE_AT_EDGE, syntaxFault } from './syntax-fault.ts';
@@ -81,7 +81,7 @@ export class YamlValues {
 
   #alias({ source }: Alias, depth: number, line: number): Value {
     const anchored = this.#anchors.get(source);
-    if (anchored === null) throw apiError('BAD_UPLOAD', { about: `ALIAS_CYCLE ${line}` });
+    if (anchored === null) throw badUpload('ALIAS_CYCLE', { line });
     this.#count(anchored?.values ?? 1, anchored?.bytes ?? 0, depth + (anchored?.levels ?? 0));
     return anchored === undefined ? unquoted(line) : { ...anchored.value, line };
   }

@@ -11,7 +11,7 @@ import {
 } from '@vivarium/contract';
 import { isWithin, movedPath } from '@vivarium/jute';
 import { hasCode } from '@vivarium/platform';
-import { apiError, type FaultError, tooLarge } from '../../base/faults.ts';
+import { badUpload, type FaultError, tooLarge } from '../../base/faults.ts';
 import {
   DATA_FILE,
   EXPORT_COMMENT,
@@ -180,19 +180,19 @@ async function add(
   else {
     const data = await entry.read().catch((error: Error) => damaged(error, entry));
     if (isLfsPointer(data) && !isExport)
-      throw apiError('BAD_UPLOAD', { about: `LFS ${parts.join('/').slice(0, QUOTED_LENGTH)}` });
+      throw badUpload('LFS', { values: [parts.join('/').slice(0, QUOTED_LENGTH)] });
     into.node(plainNode(path, data), NO_LINE);
   }
 }
 
 function refusal(cause: string, { name }: ZipEntry): FaultError {
-  return apiError('BAD_UPLOAD', { about: `ZIP_${cause} ${name.slice(0, QUOTED_LENGTH)}` });
+  return badUpload(`ZIP_${cause}`, { values: [name.slice(0, QUOTED_LENGTH)] });
 }
 
 /** Turns an error of the reader into a refusal. Errors of the disk stay as they are. */
 function damaged(error: Error, entry?: ZipEntry): never {
   if ('syscall' in error) throw error;
-  if (error.message.includes('encryption')) throw apiError('BAD_UPLOAD', { about: 'ZIP_PASSWORD' });
-  if (entry === undefined) throw apiError('BAD_UPLOAD', { about: 'ZIP' });
+  if (error.message.includes('encryption')) throw badUpload('ZIP_PASSWORD');
+  if (entry === undefined) throw badUpload('ZIP');
   throw refusal(hasCode(error, 'ERR_BUFFER_TOO_LARGE') ? 'SIZE' : 'ENTRY', entry);
 }

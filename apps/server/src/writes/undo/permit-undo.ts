@@ -1,7 +1,7 @@
 import type { MaskDeps } from '../../auth/access/masks.ts';
 import { isUnmaskedByRestore } from '../../auth/access/past-rules.ts';
 import type { EnsembleRules } from '../../auth/access/rules.ts';
-import { apiError } from '../../base/faults.ts';
+import { noRight } from '../../base/faults.ts';
 import type { Principal } from '../../base/principal.ts';
 import { permitEarlierAcls, type RequestedAclDeps } from '../acl/requested-acl.ts';
 import type { UndoStep } from './undo-step.ts';
@@ -14,7 +14,7 @@ import type { UndoStep } from './undo-step.ts';
 export function permitUndo(deps: MaskDeps, steps: readonly UndoStep[], principal: Principal): void {
   const rules = deps.rules();
   const reveals = steps.flatMap(withParents).some((step) => writesMovedValue(rules, step));
-  if (reveals && !deps.may(principal, 'reveal')) throw apiError('NO_RIGHT', { about: 'reveal' });
+  if (reveals && !deps.may(principal, 'reveal')) throw noRight('reveal');
 }
 
 /**

@@ -1,7 +1,6 @@
 import { checkRequest, type ZooKeeper } from '@vivarium/client';
 import { type Fault, JAVA_VALUE_BYTES_MAX, PATH_BYTES_MAX, PATH_DEPTH_MAX } from '@vivarium/contract';
-import type { Author } from '../../base/author.ts';
-import { apiError, faultOf, tooLarge } from '../../base/faults.ts';
+import { faultOf, tooLarge, unconfirmed } from '../../base/faults.ts';
 
 /** Returns the limit that the path of a new znode exceeds; null if there is none. */
 export function limitOfPath(path: string): 'PATH_DEPTH' | 'PATH_BYTES' | null {
@@ -33,17 +32,11 @@ export async function checkSize(client: ZooKeeper, requestBytes: number): Promis
   return uncheckedMembers;
 }
 
-/** @throws LIMIT_UNKNOWN unless the author has confirmed each of these members */
-export function requireConfirmed(uncheckedMembers: readonly string[], { guard }: Author): void {
-  if (uncheckedMembers.some((name) => !guard?.uncheckedMembers?.includes(name)))
-    throw apiError('LIMIT_UNKNOWN', { about: uncheckedMembers.join(', ') });
-}
-
 /** Returns the warnings of a single write. */
 export function sizeWarnings(uncheckedMembers: readonly string[], valueBytes: number): Fault[] {
   const warnings: Fault[] = [];
   if (uncheckedMembers.length > 0)
-    warnings.push(faultOf('LIMIT_UNKNOWN', { about: uncheckedMembers.join(', ') }));
+    warnings.push(unconfirmed({ code: 'LIMIT_UNKNOWN', names: [...uncheckedMembers] }).fault);
   if (valueBytes > JAVA_VALUE_BYTES_MAX) warnings.push(faultOf('JAVA_READ_LIMIT'));
   return warnings;
 }

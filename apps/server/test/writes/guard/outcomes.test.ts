@@ -37,6 +37,7 @@ const ANSWERS: Readonly<Record<string, (about: string) => Answers>> = {
   LOCKS_EVERYBODY: () => ({ lockOut: true }),
   OVERWRITES_MASKED: () => ({ overwriteMasked: true }),
   HARMS_APPLICATION: () => ({ harmful: true }),
+  BREAKS_SYNTAX: () => ({ allowBroken: true }),
   IRREVERSIBLE: () => ({ irreversible: true }),
 };
 /** The fields of records that differ from run to run, or never. */
@@ -127,3 +128,32 @@ it('gives each write its recorded outcome, audit records and undo', async () => 
   }
   await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot('outcomes.txt');
 }, 240_000);
+
+it('lists the confirmations of a plan in its preview, and all that are missing in a refusal', async () => {
+  const root = '/kafka/brokers/topics/listed';
+  const asker = team.as('admin');
+  team.mask([], { writes: { ...declared('').writes, mode: 'review' } });
+  await team.zk.create(root, '');
+  const send = await OPERATIONS['job: delete']?.({ zk: team.zk, root, asker });
+  const planned = [
+    { code: 'WRONG_NAME', names: ['listed'], count: 22 },
+    { code: 'EPHEMERALS_INSIDE', names: [], count: 1 },
+  ];
+  expect((await asker.run('/api/bulk/delete-plan', { path: root })).confirmations).toEqual(planned);
+  expect((await send?.({}))?.fault).toMatchObject({
+    confirmations: [
+      { code: 'REVIEW_NEEDED', names: [] },
+      { code: 'PROTECTED', names: ['/kafka'] },
+    ],
+  });
+  const harm = { code: 'HARMS_APPLICATION', names: [root] };
+  expect((await send?.({ reviewed: true, confirm: '/kafka' }))?.fault).toMatchObject({
+    confirmations: [...planned, harm],
+  });
+  expect((await asker.get('/api/applications/meaning?path=/kafka')).json()).toMatchObject({
+    confirmations: { delete: [{ ...harm, names: ['/kafka'] }] },
+  });
+  expect((await asker.get('/api/applications/meaning?path=/')).json()).toMatchObject({
+    confirmations: { aclBelow: [{ ...harm, names: ['/kafka'] }], acl: [], save: [] },
+  });
+});

@@ -1,27 +1,24 @@
-import type { Fault } from '@vivarium/contract';
-import { type MouseEvent, type ReactNode, useState } from 'react';
+import { answersTo, FAULT_TEXTS } from '@vivarium/contract';
+import type { MouseEvent, ReactNode } from 'react';
+import { GuardFields, useGuardDraftFor } from '../../shared/guard/guard-fields.tsx';
 import { useFaultText, useTranslate } from '../../shared/i18n/language.ts';
 import { HolderNote } from '../../shared/jobs/holder-note.tsx';
 import { useStore } from '../../shared/store.ts';
-import { useStream } from '../../shared/stores/stream-store.ts';
-import { Button, type ButtonProps } from '../../shared/ui/controls/button.tsx';
-import { Field } from '../../shared/ui/controls/field.tsx';
+import { Button } from '../../shared/ui/controls/button.tsx';
 import { Form } from '../../shared/ui/controls/form.tsx';
 import { cutKindOf } from './cut-value.ts';
 import { useShellTexts } from './en.ts';
 import { PlanQuestion } from './plan-question.tsx';
 import css from './shell.module.css';
-import { confirm, decline, isHeld, lastReviewOf, shell, type TranscriptEntry } from './shell-store.ts';
-
-/** Refusals that a confirmation lifts. */
-const ASKING: ReadonlySet<string> = new Set([
-  'REVIEW_NEEDED',
-  'REASON_NEEDED',
-  'PROTECTED',
-  'LOCKS_EVERYBODY',
-  'LOCKS_DASHBOARD',
-  'KEEPER_DROPS_ACL',
-]);
+import {
+  askedBy,
+  confirm,
+  decline,
+  isHeld,
+  lastReviewOf,
+  shell,
+  type TranscriptEntry,
+} from './shell-store.ts';
 
 interface EntryProps {
   readonly entry: TranscriptEntry;
@@ -29,7 +26,7 @@ interface EntryProps {
 
 /** Whether a command has not run because it waits for the user, which is no error. */
 export function needsConfirmation(entry: TranscriptEntry): boolean {
-  return isHeld(entry) || entry.result?.question !== undefined || ASKING.has(entry.fault?.code ?? '');
+  return isHeld(entry) || entry.result?.question !== undefined || askedBy(entry).length > 0;
 }
 
 /** Asks for what a command needs, then runs the command again. */
@@ -41,30 +38,24 @@ export function Confirmation({ entry }: EntryProps) {
     <div className={css.asks} data-plan={plan !== undefined} data-testid="confirmation" ref={keepInView}>
       {final === 'ephemeral' ? <HolderNote path={path} /> : null}
       {entry.fault !== null ? (
-        <Permit entry={entry} fault={entry.fault} />
+        <Refusal entry={entry} />
       ) : plan !== undefined ? (
         <PlanQuestion entry={entry} path={path} id={plan} />
       ) : final !== undefined ? (
         <Choice
           entry={entry}
-          text={t(`final.${final}`)}
-          variant="danger"
+          action={t('final.run')}
           onRun={() => confirm(entry, { reviewed: true, irreversible: true })}
         >
-          {t('final.run')}
+          <p>{t(`final.${final}`)}</p>
         </Choice>
       ) : (
-        <Choice
-          entry={entry}
-          text={
-            entry.cutValue === undefined
+        <Choice entry={entry} action={t('held.run')} onRun={() => confirm(entry)}>
+          <p>
+            {entry.cutValue === undefined
               ? t('held')
-              : t(`held.${cutKindOf(entry.line ?? '')}`, { value: entry.cutValue })
-          }
-          variant="danger"
-          onRun={() => confirm(entry)}
-        >
-          {t('held.run')}
+              : t(`held.${cutKindOf(entry.line ?? '')}`, { value: entry.cutValue })}
+          </p>
         </Choice>
       )}
     </div>
@@ -81,105 +72,60 @@ function keepInView(element: HTMLElement | null): (() => void) | undefined {
   return () => observer.disconnect();
 }
 
-/** False for the second click of a double click. The next question may have a button at the same place. */
-const isFirstClick = ({ detail }: MouseEvent): boolean => detail < 2;
-
-function submitOnce(event: MouseEvent): void {
-  if (!isFirstClick(event)) event.preventDefault();
-}
-
 interface ChoiceProps extends EntryProps {
-  readonly text: string;
-  readonly variant: NonNullable<ButtonProps['variant']>;
+  readonly action: string;
+  readonly variant?: 'danger' | 'primary';
+  readonly isReady?: boolean;
   readonly onRun: () => void;
   readonly children: ReactNode;
 }
 
-function Choice({ entry, text, variant, onRun, children }: ChoiceProps) {
+function Choice({ entry, action, variant = 'danger', isReady = true, onRun, children }: ChoiceProps) {
+  const t = useTranslate();
+  // The next question may have a button at the same place, so the second click of a double click does not count.
+  const ignoreSecondClick = (event: MouseEvent): void => {
+    if (event.detail > 1) event.preventDefault();
+  };
   return (
-    <>
-      <p>{text}</p>
+    <Form className="field" onSubmit={() => isReady && onRun()}>
+      {children}
       <div className="row">
-        <Button variant={variant} onClick={(event) => isFirstClick(event) && onRun()}>
-          {children}
+        <Button type="submit" variant={variant} disabled={!isReady} onClick={ignoreSecondClick}>
+          {action}
         </Button>
-        <Cancel entry={entry} />
+        <Button onClick={() => decline(entry)}>{t('action.cancel')}</Button>
       </div>
-    </>
+    </Form>
   );
 }
 
-function Cancel({ entry }: EntryProps) {
-  const t = useTranslate();
-  return <Button onClick={() => decline(entry)}>{t('action.cancel')}</Button>;
-}
-
-function Permit({ entry, fault }: EntryProps & { readonly fault: Fault }) {
+/** Shows the confirmations that the server has listed. One click gives them all, once their fields are filled in. */
+function Refusal({ entry }: EntryProps) {
   const t = useShellTexts();
-  const { meaning } = useFaultText()(fault);
+  const textOf = useFaultText();
   const runsOnEnter = useStore(shell, (state) => lastReviewOf(state)?.id === entry.id);
-  if (fault.code === 'REASON_NEEDED' || fault.code === 'PROTECTED')
-    return (
-      <>
-        <p>{meaning}</p>
-        {fault.code === 'PROTECTED' ? (
-          <Prefix entry={entry} prefix={fault.about ?? ''} />
-        ) : (
-          <Why entry={entry} />
-        )}
-      </>
-    );
-  const lockOut = fault.code !== 'REVIEW_NEEDED';
+  const asked = askedBy(entry);
+  const { ephemeralsToo, confirm: prefix, ...answers } = answersTo(asked);
+  // The server has checked the command's own right.
+  const draft = useGuardDraftFor('view', [], prefix === undefined ? [] : [prefix]);
+  const hasFields = prefix !== undefined || asked.some(({ code }) => code === 'REASON_NEEDED');
+  const risks = asked.filter(({ code }) => code !== 'REVIEW_NEEDED' && code !== 'PROTECTED');
+  const guard = { ...answers, reviewed: true, ...(hasFields && draft.guard) };
   return (
     <Choice
       entry={entry}
-      text={lockOut ? meaning : t(runsOnEnter ? 'ask.review' : 'ask.earlier')}
-      variant={lockOut ? 'danger' : 'primary'}
-      onRun={() => confirm(entry, { reviewed: true, ...(lockOut ? { lockOut } : {}) })}
+      action={t(hasFields ? 'confirmRun' : 'review')}
+      variant={
+        asked.every(({ code }) => code === 'REVIEW_NEEDED' || code === 'REASON_NEEDED') ? 'primary' : 'danger'
+      }
+      isReady={!hasFields || draft.isReady}
+      onRun={() => confirm(entry, guard, ephemeralsToo ? { ephemeralsToo } : {})}
     >
-      {t('review')}
+      {risks.length === 0 && !hasFields ? <p>{t(runsOnEnter ? 'ask.review' : 'ask.earlier')}</p> : null}
+      {risks.map(({ code }) => (
+        <p key={code}>{textOf({ code, ...FAULT_TEXTS[code] }).meaning}</p>
+      ))}
+      {hasFields ? <GuardFields draft={draft} /> : null}
     </Choice>
-  );
-}
-
-function Prefix({ entry, prefix }: EntryProps & { readonly prefix: string }) {
-  const t = useShellTexts();
-  const [typed, setTyped] = useState('');
-  return (
-    <Form
-      className="row"
-      onSubmit={() => {
-        if (typed === prefix) confirm(entry, { reviewed: true, confirm: prefix });
-      }}
-    >
-      <Field className={css.confirm} label={t('confirm', { prefix })} value={typed} onText={setTyped} />
-      <Button type="submit" variant="danger" onClick={submitOnce} disabled={typed !== prefix}>
-        {t('confirmRun')}
-      </Button>
-      <Cancel entry={entry} />
-    </Form>
-  );
-}
-
-/** Asks for the reason and the ticket that each write to this ensemble needs. */
-function Why({ entry }: EntryProps) {
-  const t = useShellTexts();
-  const unlock = useStream((state) => state.guard?.unlock);
-  const [reason, setReason] = useState(unlock?.reason ?? '');
-  const [ticket, setTicket] = useState(unlock?.ticket ?? '');
-  return (
-    <Form className="row" onSubmit={() => confirm(entry, { reviewed: true, reason, ticket })}>
-      <Field className={css.confirm} label={t('reason')} value={reason} onText={setReason} />
-      <Field className={css.confirm} label={t('ticket')} value={ticket} onText={setTicket} />
-      <Button
-        type="submit"
-        variant="primary"
-        onClick={submitOnce}
-        disabled={reason.trim() === '' || ticket.trim() === ''}
-      >
-        {t('confirmRun')}
-      </Button>
-      <Cancel entry={entry} />
-    </Form>
   );
 }

@@ -1,5 +1,6 @@
+import { useConsent } from '../../shared/confirmation/consent.tsx';
 import { useGuardDraft } from '../../shared/guard/guard-fields.tsx';
-import { DeleteSummary, deleteLabel, useDeleteConsent } from '../../shared/jobs/delete-review.tsx';
+import { DeleteSummary, deleteLabel } from '../../shared/jobs/delete-review.tsx';
 import { useJobTexts } from '../../shared/jobs/en.ts';
 import { HolderNote } from '../../shared/jobs/holder-note.tsx';
 import { countOf } from '../../shared/jobs/job-labels.ts';
@@ -36,7 +37,7 @@ export function PlanQuestion({ entry, path, id }: PlanQuestionProps) {
   const { plan, chosen } = preview;
   const isDelete = job?.kind === 'deletePlan';
   const n = isDelete ? deletesOf(plan) : countOf(plan, 'change');
-  const consent = useDeleteConsent(isDelete ? plan : undefined, entry.impact?.needsName === true);
+  const consent = useConsent([entry.impact?.confirmations, plan?.confirmations], { path, subject: plan?.id });
   const cancel = (): void => {
     cancelPreview(id);
     decline(entry);
@@ -44,15 +45,13 @@ export function PlanQuestion({ entry, path, id }: PlanQuestionProps) {
   return (
     <PlanReview
       danger
-      of={{ preview, guard, again, fault: null, isSending: false }}
+      of={{ preview, guard, consent, again, fault: null, isSending: false }}
       summary={isDelete ? <DeleteSummary n={n} counts={plan?.counts} /> : null}
       action={plan === undefined ? null : isDelete ? deleteLabel(plan, tJob) : t('acl.start', { n })}
-      isConfirmed={consent.isGiven}
-      onStart={() => confirm(entry, guard.guard, { ...chosen, ...(isDelete && consent.answers) })}
+      onStart={() => confirm(entry, guard.guard, { ...chosen, ...consent.body })}
       onClose={cancel}
     >
       {isDelete && n === 1 && countOf(plan, 'ephemeral') === 1 ? <HolderNote path={path} /> : null}
-      {consent.questions}
     </PlanReview>
   );
 }

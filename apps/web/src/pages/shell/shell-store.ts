@@ -1,17 +1,20 @@
-import type {
-  BlindSpot,
-  Fault,
-  ShellConsent,
-  ShellLine,
-  ShellResult,
-  Word,
-  WriteGuard,
+import {
+  answersTo,
+  type BlindSpot,
+  CONFIRMATIONS,
+  type Confirmation,
+  type Fault,
+  type ShellConsent,
+  type ShellLine,
+  type ShellResult,
+  type Word,
+  type WriteGuard,
 } from '@vivarium/contract';
 import { runShellLine } from '../../shared/api/shell.ts';
 import { tabStorage } from '../../shared/browser-storage.ts';
 import { ensembleKey } from '../../shared/http/address.ts';
 import { faultOf } from '../../shared/http/fault.ts';
-import { harmGuardOf, type ImpactCheck } from '../../shared/impact/use-impact.ts';
+import type { ImpactCheck } from '../../shared/impact/use-impact.ts';
 import { createStore } from '../../shared/store.ts';
 import { impactOfCommand } from './command-impact.ts';
 import { cutValueOf } from './cut-value.ts';
@@ -70,7 +73,7 @@ export function isHeld({
 }: Pick<TranscriptEntry, 'line' | 'impact' | 'cutValue'>): boolean {
   if (cutValue !== undefined) return true;
   // The review of a recursive delete asks for the name instead.
-  return impact?.needsName === true && !/^\s*deleteall\s/.test(line ?? '');
+  return Boolean(impact?.confirmations.length) && !/^\s*deleteall\s/.test(line ?? '');
 }
 
 export const isRunning = (entry: TranscriptEntry): boolean =>
@@ -116,17 +119,26 @@ export function confirm(entry: TranscriptEntry, guard: WriteGuard = {}, consent:
     await send(
       id,
       line,
-      { ...entry.guard, ...(impact && harmGuardOf(impact)), ...guard },
+      { ...entry.guard, ...answersTo(impact?.confirmations ?? []), ...guard },
       { ...entry.consent, ...consent },
     );
     change(id, { notRun });
   });
 }
 
+/** Returns the confirmations of a refusal that Shell asks for below the command. A dialog or a plan asks for the others. */
+export function askedBy({ fault }: TranscriptEntry): Confirmation[] {
+  const list = fault?.confirmations ?? [];
+  const asked = list.filter(({ code }) => !CONFIRMATIONS[code].dialog && !CONFIRMATIONS[code].asksName);
+  return asked[0] === list[0] ? asked : [];
+}
+
 /** Returns the last command, if it waits only for its review. Questions about harm need their own button. */
 export function lastReviewOf({ entries }: ShellState): TranscriptEntry | null {
   const entry = entries.findLast(({ line }) => line !== null);
-  return entry?.fault?.code === 'REVIEW_NEEDED' && !entry.isDeclined ? entry : null;
+  return entry?.fault?.code === 'REVIEW_NEEDED' && askedBy(entry).length === 1 && !entry.isDeclined
+    ? entry
+    : null;
 }
 
 export function confirmLastReview(): void {

@@ -178,7 +178,6 @@ export const en = {
     `ClickHouse Keeper may drop ${dropped}. If no entries remain, the znode will be open to everyone.`,
   'acl.keeperOpen':
     'Some ClickHouse Keeper releases drop world:anyone:cdrwa when there are other entries. Others keep it, so everyone keeps full access. To restrict access, remove that entry.',
-  'acl.lockOut': 'Set this ACL anyway',
   'acl.auth': 'ZooKeeper replaces the “auth” scheme with the identities of Vivarium’s ZooKeeper session.',
   'acl.masked':
     'This ACL is read-only because ZooKeeper hides its password digests from the dashboard. Saving the ACL without the real digests would lock those users out.',

@@ -170,7 +170,6 @@ export const zh: Record<keyof typeof en, Message> = {
     `ClickHouse Keeper 可能丢弃 ${dropped}。如果没有剩余条目，该节点将对所有人开放。`,
   'acl.keeperOpen':
     '存在其他条目时，ClickHouse Keeper 的部分版本会丢弃 world:anyone:cdrwa，另一些版本则会保留，所有人仍有全部权限。要限制访问，请删除该条目。',
-  'acl.lockOut': '仍然设置此 ACL',
   'acl.auth': 'ZooKeeper 会把“auth”这一 scheme 替换为 Vivarium 的 ZooKeeper 会话所具有的身份。',
   'acl.masked': 'ZooKeeper 对控制台隐藏了密码摘要，因此此 ACL 只读：不带真实摘要保存，会使这些用户失去权限。',
   'acl.mine': ({ may }) => `Vivarium 的 ZooKeeper 会话在此 ACL 下的权限：${may}。`,

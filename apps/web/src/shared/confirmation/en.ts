@@ -2,9 +2,7 @@ import type { Catalogue } from '../i18n/message.ts';
 import { createTexts } from '../i18n/texts.ts';
 
 export const en = {
-  limitUnknown: 'Write without checking every member?',
-  unmasks: 'Make masked values visible?',
-  harms: 'Change an application’s znode?',
+  type: ({ name }) => `Type ${name} to confirm`,
   confirm: 'Write anyway',
 } satisfies Catalogue;
 

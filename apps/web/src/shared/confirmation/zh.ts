@@ -2,8 +2,6 @@ import type { Message } from '../i18n/message.ts';
 import type { en } from './en.ts';
 
 export const zh: Record<keyof typeof en, Message> = {
-  limitUnknown: '部分成员未经检查，仍要写入吗？',
-  unmasks: '要让已隐藏的值变为可见吗？',
-  harms: '要更改应用的节点吗？',
+  type: ({ name }) => `输入 ${name} 以确认`,
   confirm: '仍然写入',
 };

@@ -1,4 +1,4 @@
-import type { Right, WriteGuard } from '@vivarium/contract';
+import { protectingPrefix, type Right, type WriteGuard } from '@vivarium/contract';
 import { useState } from 'react';
 import { useTranslate } from '../i18n/language.ts';
 import { escapeInvisible } from '../path.ts';
@@ -8,7 +8,6 @@ import { Button } from '../ui/controls/button.tsx';
 import { Field } from '../ui/controls/field.tsx';
 import { useGuardTexts } from './en.ts';
 import css from './guard.module.css';
-import { protectingPrefix } from './protecting.ts';
 import { signInAgain } from './sign-in-again.ts';
 import { useUnlockPrompt } from './unlock-step.ts';
 

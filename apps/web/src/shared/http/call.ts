@@ -1,7 +1,14 @@
 import type { UseMutationOptions } from '@tanstack/react-query';
-import type { RouteBody, RoutePath, RouteResponse, WriteGuard } from '@vivarium/contract';
+import {
+  answersTo,
+  CONFIRMATIONS,
+  type RouteBody,
+  type RoutePath,
+  type RouteResponse,
+  type WriteGuard,
+} from '@vivarium/contract';
 import { getAddress, postAddress, type QueryArguments } from './address.ts';
-import { askToConfirm, confirmationOf, confirmationPrompt } from './confirmation-prompt.ts';
+import { askToConfirm, confirmationPrompt } from './confirmation-prompt.ts';
 import { ApiFault, callFault, faultOf, responseError } from './fault.ts';
 import { keyHeaders } from './key.ts';
 
@@ -89,11 +96,12 @@ export async function post<Path extends PostPath>(
       });
     } catch (error) {
       const fault = faultOf(error);
-      const confirmation = confirmationOf(fault);
+      const [first] = fault.confirmations ?? [];
+      const title = first && CONFIRMATIONS[first.code].dialog;
       // A second write fails instead of replacing the question that the user is reading.
-      if (confirmation === null || confirmationPrompt.get() !== null) throw error;
-      if (!(await askToConfirm(fault))) throw new ApiFault(callFault('WRITE_CANCELED'));
-      sent = { ...sent, guard: { ...sent.guard, ...confirmation } };
+      if (!first || !title || confirmationPrompt.get() !== null) throw error;
+      if (!(await askToConfirm(fault, title))) throw new ApiFault(callFault('WRITE_CANCELED'));
+      sent = { ...sent, guard: { ...sent.guard, ...answersTo([first]) } };
     }
   }
 }

@@ -94,7 +94,7 @@ export function useFaultText(): (fault: Fault) => FaultText {
   const faults = useStore(locale, (state) => state.faults);
   return (fault) => {
     const text = faults?.(fault) ?? fault;
-    const lacksUnlock = fault.code === 'LOCKED' && fault.about === 'unlock';
+    const lacksUnlock = fault.code === 'LOCKED' && fault.details?.right === 'unlock';
     return lacksUnlock ? { meaning: text.meaning, next: t('fault.withoutUnlock') } : text;
   };
 }

@@ -229,6 +229,14 @@ export const zhFaults: Record<FaultCode, FaultText> = {
     meaning: '未写入任何内容：这项更改可能损害 {about} 所属的应用。',
     next: '请改用该应用自带的工具；也可以直接确认。脚本通过 guard.harmful 确认。',
   },
+  BREAKS_SYNTAX: {
+    meaning: '此次导入会把合法的值替换为有语法错误的内容。',
+    next: '请修正源文件。如果仍要导入，请发送 guard.allowBroken。',
+  },
+  ADDS_CONFLICT_MARKER: {
+    meaning: '此次导入会把 Git 冲突标记写入值中。',
+    next: '请先解决冲突。如果仍要导入，请发送 guard.allowBroken。',
+  },
   IRREVERSIBLE: {
     meaning: '命令未执行：它对 {about} 的写入无法撤销。',
     next: '如果仍要执行，请发送 guard.irreversible。',

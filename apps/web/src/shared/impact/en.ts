@@ -14,7 +14,6 @@ export const en = {
   ifDeleted: ({ effect }) => `If you delete it: ${effect}`,
   ifChanged: ({ effect }) => `If you change it: ${effect}`,
   command: ({ name }) => `Use this ${name} command instead:`,
-  type: ({ name }) => `Type ${name} to confirm`,
 } satisfies Catalogue;
 
 export const useImpactTexts = createTexts(en, async () => (await import('./zh.ts')).zh);

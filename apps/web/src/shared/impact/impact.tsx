@@ -5,12 +5,11 @@ import { meaningQuery } from '../api/application-page.ts';
 import { Copyable, useLocalText } from '../health/finding-parts.tsx';
 import { currentEnsemble } from '../http/address.ts';
 import { escapeInvisible } from '../path.ts';
-import { Field } from '../ui/controls/field.tsx';
 import { Callout } from '../ui/layout/facts.tsx';
 import { usePastMoment } from '../url/past-moment.ts';
 import { useImpactTexts } from './en.ts';
 import css from './impact.module.css';
-import type { ApplicationImpact, ImpactCheck, ImpactGuard } from './use-impact.ts';
+import type { ApplicationImpact, ImpactCheck } from './use-impact.ts';
 
 /** Further effects are only counted, so that the dialog's buttons stay in reach. */
 const EFFECTS_MAX = 3;
@@ -45,7 +44,7 @@ export function MeaningLine({ path }: { readonly path: string }) {
 }
 
 interface ImpactNoteProps {
-  readonly check: Omit<ImpactCheck, 'needsName'>;
+  readonly check: Omit<ImpactCheck, 'confirmations'>;
 }
 
 /** Says what the applications would do after a change, and names their own commands. */
@@ -97,27 +96,4 @@ function EffectNote({
       )}
     </div>
   );
-}
-
-interface ImpactFieldProps {
-  readonly guard: ImpactGuard;
-  /** Takes the focus when it appears, for a form whose only other stop is the button that it disables. */
-  readonly isFocused?: boolean;
-}
-
-/** Asks for the znode's name if the change is harmful. */
-export function ImpactField({
-  guard: { needsName, name, typed, setTyped },
-  isFocused = false,
-}: ImpactFieldProps) {
-  const t = useImpactTexts();
-  return needsName ? (
-    <Field
-      label={t('type', { name: escapeInvisible(name) })}
-      value={typed}
-      onText={setTyped}
-      autoFocus={isFocused}
-      data-confirms
-    />
-  ) : null;
 }

@@ -13,5 +13,4 @@ export const zh: Record<keyof typeof en, Message> = {
   ifDeleted: ({ effect }) => `如果删除：${effect}`,
   ifChanged: ({ effect }) => `如果修改：${effect}`,
   command: ({ name }) => `建议改用 ${name} 自己的命令：`,
-  type: ({ name }) => `输入 ${name} 以确认`,
 };

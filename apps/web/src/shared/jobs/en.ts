@@ -102,7 +102,6 @@ export const en = {
     `${plural(n, 'znode has', 'znodes have')} changed since the preview and ${Number(n) === 1 ? 'was' : 'were'} skipped.`,
   'says.changedLater': ({ n }) =>
     `${plural(n, 'znode has', 'znodes have')} changed again since that write and ${Number(n) === 1 ? 'was' : 'were'} skipped.`,
-  'loss.confirm': 'Accept this loss and move anyway',
   'loss.quotas': ({ n }) => `The move will lose ${plural(n, 'quota', 'quotas')}:`,
   'counters.start': ({ n }) => `Restore ${plural(n, 'sequence counter', 'sequence counters')}`,
   of: ({ done, total }) => `${formatInteger(done)} of ${formatInteger(total)}`,
@@ -351,6 +350,7 @@ export const en = {
     n === 0
       ? `Delete ${plural(deletes, 'znode', 'znodes')}`
       : `Restore ${formatInteger(n)} and delete ${formatInteger(deletes)}`,
+  'restore.type': ({ name, n }) => `Type ${name} to restore ${formatInteger(n)} znodes`,
   'prune.type': ({ name, n }) => `Type ${name} to delete ${formatInteger(n)} znodes below it`,
   'why.coded': ({ reason, code }) => `${reason} (${code})`,
   'why.NOAUTH': 'Vivarium does not have permission; use “Authenticate as…” on the ACL tab',

@@ -11,6 +11,7 @@ import { useJobTexts } from './en.ts';
 import { JobReport } from './job-report.tsx';
 import { isOutdated } from './outcome.ts';
 import css from './plan.module.css';
+import { PlanConsent } from './plan-consent.tsx';
 import { hasWrites } from './plan-counts.ts';
 import { PreviewSection } from './preview-section.tsx';
 import type { PlanJob } from './use-plan-job.ts';
@@ -102,7 +103,7 @@ function keepDialogKeys(event: KeyboardEvent<HTMLElement>): void {
 export function PlanReview(props: PlanReviewProps) {
   const t = useJobTexts();
   const { of, form, onEnter, summary, overwrite = true, danger, action, isConfirmed = true, onClose } = props;
-  const { preview, guard, job, fault, isSending } = of;
+  const { preview, guard, consent, job, fault, isSending } = of;
   const { plan } = preview;
   const isSignedOut = useIsSignedOut();
   const approvalLabel = useApprovalLabel();
@@ -123,7 +124,8 @@ export function PlanReview(props: PlanReviewProps) {
     const isText = target instanceof HTMLInputElement && target.type === 'text';
     if (key === 'Enter' && isText && !repeat && !nativeEvent.isComposing) onEnter?.();
   };
-  const isReady = hasWrites(plan, overwrite) && preview.chosen !== null && guard.isReady && isConfirmed;
+  const isReady =
+    hasWrites(plan, overwrite) && preview.chosen !== null && guard.isReady && consent.isGiven && isConfirmed;
   const StartButton = props.isImmediate ? Button : IntentButton;
   return (
     <>
@@ -135,6 +137,7 @@ export function PlanReview(props: PlanReviewProps) {
       <PreviewSection preview={preview} summary={summary} overwrite={overwrite} mayRepeat={!isStale} />
       {plan === undefined || hasWrites(preview.job) ? null : <p>{props.nothing ?? t('preview.nothing')}</p>}
       {props.children}
+      {action === null ? null : <PlanConsent plan={plan} consent={consent} />}
       {action === null && !isSignedOut ? null : <GuardFields draft={guard} />}
       <FaultNote fault={fault ?? preview.countFault} />
       <DialogActions {...(isSending ? { onClose } : { onCancel: onClose })}>

@@ -1,6 +1,6 @@
 import { type JobView, writtenPaths } from '@vivarium/contract';
-import { useState } from 'react';
 import { resumeJobMutation } from '../api/jobs.ts';
+import { ConsentFields, useConsent } from '../confirmation/consent.tsx';
 import { GuardFields, useGuardDraftFor } from '../guard/guard-fields.tsx';
 import { useApprovalLabel } from '../guard/use-approval-label.ts';
 import { useEnsembleLabel } from '../stores/use-ensemble-label.ts';
@@ -9,7 +9,6 @@ import { FaultNote } from '../ui/notes/fault-note.tsx';
 import { Dialog, dialogCss } from '../ui/overlays/dialog.tsx';
 import { useJobTexts } from './en.ts';
 import { jobTitle, neededPaths } from './job-labels.ts';
-import { LossConsent } from './move-losses.tsx';
 import { useJobSubmit } from './use-job.ts';
 
 /** Asks for confirmation before resuming a job. Shows what the job does, its ensemble and its progress. */
@@ -22,16 +21,15 @@ export function ResumeDialog({ job, onClose }: { readonly job: JobView; readonly
   const written = writtenPaths(job);
   const draft = useGuardDraftFor('edit', neededPaths(job), written);
   const isReading = written.length === 0;
-  const losesSomething = job.fault?.code === 'MOVE_LOSES';
-  const [acceptLoss, setAcceptLoss] = useState(false);
-  const guard = acceptLoss ? { ...draft.guard, acceptLoss } : draft.guard;
+  const consent = useConsent([job.fault?.confirmations], job);
+  const guard = { ...draft.guard, ...consent.guard };
   const resume = () => submit(isReading ? { id: job.id } : { id: job.id, guard }, { onSuccess: onClose });
   return (
     <Dialog title={t('resume.title')} onClose={onClose}>
       <p className={dialogCss.op}>{jobTitle(job, t)}</p>
       <p>{t('resume.where', { connection })}</p>
       <p>{total === null ? t('resume.some', { done }) : t('resume.rest', { done, total })}</p>
-      {losesSomething ? <LossConsent isGiven={acceptLoss} onChange={setAcceptLoss} /> : null}
+      <ConsentFields consent={consent} />
       {isReading ? null : <GuardFields draft={draft} />}
       <FaultNote fault={fault} />
       <div className={dialogCss.actions}>
@@ -40,7 +38,7 @@ export function ResumeDialog({ job, onClose }: { readonly job: JobView; readonly
         </Button>
         <Button
           variant="primary"
-          disabled={isPending || !(isReading || draft.isReady) || (losesSomething && !acceptLoss)}
+          disabled={isPending || !(isReading || draft.isReady) || !consent.isGiven}
           onClick={() => void resume()}
         >
           {(isReading ? null : approvalLabel) ?? t('resume')}

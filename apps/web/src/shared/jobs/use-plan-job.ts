@@ -1,8 +1,10 @@
 import type { UseMutationOptions } from '@tanstack/react-query';
 import type { Fault, JobResult, JobView, PlanTicks, WriteGuard } from '@vivarium/contract';
 import { useState } from 'react';
+import { type Consent, useConsent } from '../confirmation/consent.tsx';
 import { type GuardDraft, useGuardDraftFor } from '../guard/guard-fields.tsx';
 import { useOfferUndo } from '../guard/offer-undo.ts';
+import type { ImpactCheck } from '../impact/use-impact.ts';
 import { isComplete } from './outcome.ts';
 import { useJobEnd, useJobSubmit } from './use-job.ts';
 import { type SelectedPreview, usePlanSelection } from './use-plan-selection.ts';
@@ -12,6 +14,7 @@ import type { Preview } from './use-preview.ts';
 export interface PlanJob {
   readonly preview: SelectedPreview;
   readonly guard: GuardDraft;
+  readonly consent: Consent;
   /** The job that writes, once it has been started. */
   readonly job?: JobView | undefined;
   /** Why the server refused to start it. */
@@ -22,10 +25,13 @@ export interface PlanJob {
 }
 
 interface PlanJobOptions {
-  /** The roots of the subtrees that the job writes to. */
+  /** The roots of the subtrees that the job writes to. The last one's name confirms a harmful change. */
   readonly paths: readonly string[];
   /** The ticks until the user changes one. Default: all rows. */
   readonly ticks?: PlanTicks | null;
+  readonly impact?: ImpactCheck;
+  /** If present, each plan asks for the name again, and the first one begins with this text. */
+  readonly typedEarly?: string;
   /** Returns the message that offers the undo. */
   readonly doneText: (job: JobView) => string;
   /** Called if the job has made all of its writes. Otherwise the dialog stays, and shows what is left. */
@@ -36,7 +42,7 @@ interface PlanJobOptions {
 export function usePlanJob<Body extends { plan?: string; guard?: WriteGuard }>(
   planned: Preview,
   mutation: UseMutationOptions<JobResult, Error, Body>,
-  { paths, ticks, doneText, onDone }: PlanJobOptions,
+  { paths, ticks, impact, typedEarly, doneText, onDone }: PlanJobOptions,
 ): PlanJob & { readonly start: (fields: Omit<Body, 'plan'>) => void } {
   const offerUndo = useOfferUndo();
   const preview = usePlanSelection(planned, ticks);
@@ -44,6 +50,15 @@ export function usePlanJob<Body extends { plan?: string; guard?: WriteGuard }>(
   const guard = useGuardDraftFor('edit', preview.chosen?.ticks ? [] : paths, paths);
   const { submit, job, fault, isPending, reset } = useJobSubmit(mutation);
   const [sentPlan, setSentPlan] = useState<string | null>(null);
+  const version = preview.plan?.id;
+  const refusal = sentPlan === version ? fault : null;
+  const asked = useConsent([refusal?.confirmations, impact?.confirmations, preview.plan?.confirmations], {
+    path: paths.at(-1) ?? '/',
+    subject: typedEarly === undefined ? undefined : version,
+    version,
+    typedEarly,
+  });
+  const consent = impact?.isPending ? { ...asked, isGiven: false } : asked;
   useJobEnd(job, (ended) => {
     if (!isComplete(ended)) return;
     offerUndo(doneText(ended), ended.undo, guard.guard);
@@ -52,17 +67,23 @@ export function usePlanJob<Body extends { plan?: string; guard?: WriteGuard }>(
   return {
     preview,
     guard,
+    consent,
     job,
-    fault: sentPlan === preview.plan?.id ? fault : null,
+    fault: refusal,
     isSending: isPending,
     again() {
       reset();
       planned.again();
     },
     start(fields) {
-      if (preview.chosen === null || !guard.isReady || job !== undefined) return;
+      if (preview.chosen === null || !guard.isReady || !consent.isGiven || job !== undefined) return;
       setSentPlan(preview.chosen.plan);
-      void submit({ ...fields, ...preview.chosen, guard: { ...guard.guard, ...fields.guard } } as Body);
+      void submit({
+        ...fields,
+        ...preview.chosen,
+        ...consent.body,
+        guard: { ...guard.guard, ...consent.guard },
+      } as Body);
     },
   };
 }

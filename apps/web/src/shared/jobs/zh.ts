@@ -92,7 +92,6 @@ export const zh: Record<keyof typeof en, Message> = {
   'says.unlisted': ({ n }) => `${formatInteger(n)} 个节点未处理。`,
   'says.changed': ({ n }) => `${formatInteger(n)} 个节点在预览之后发生了变化，任务没有改动它们。`,
   'says.changedLater': ({ n }) => `${formatInteger(n)} 个节点在那次写入之后又有变化，因此没有撤销。`,
-  'loss.confirm': '接受这些损失，仍然移动',
   'loss.quotas': ({ n }) => `移动会丢失 ${formatInteger(n)} 个配额：`,
   'counters.start': ({ n }) => `恢复 ${formatInteger(n)} 个顺序计数器`,
   of: ({ done, total }) => `${formatInteger(done)} / ${formatInteger(total)}`,
@@ -320,6 +319,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'prune.later': ({ n }) => `此后创建的 ${n} 个 znode 会保留，选中后才会删除。`,
   'prune.restore': ({ n, deletes }) =>
     n === 0 ? `删除 ${deletes} 个 znode` : `恢复 ${n} 个，删除 ${deletes} 个`,
+  'restore.type': ({ name, n }) => `输入 ${name} 以恢复 ${formatInteger(n)} 个 znode`,
   'prune.type': ({ name, n }) => `输入 ${name} 以删除其下的 ${n} 个 znode`,
   'why.coded': ({ reason, code }) => `${reason}（${code}）`,
   'why.NOAUTH': 'Vivarium 没有所需的权限，请在 ACL 标签页中认证',

@@ -140,7 +140,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'file.EMPTY': '文件中没有节点：文件为空，或只有注释。',
   'file.GZIP': 'gzip 压缩的文件已损坏。',
   'file.UNFILLED': ({ line, name }) =>
-    `这似乎是尚未渲染的模板（第 ${line} 行）。请导入部署工具根据它生成的文件；如需原样保存占位符，请在“文件格式”中选择 ${String(name).split(' ')[1]} 格式。`,
+    `这似乎是尚未渲染的模板（第 ${line} 行）。请导入部署工具根据它生成的文件；如需原样保存占位符，请在“文件格式”中选择 ${name} 格式。`,
   'file.ZIP': 'ZIP 压缩包已损坏或不完整，请重新复制或打包。',
   'file.ZIP_PASSWORD': 'ZIP 压缩包已加密。请用密码解压，然后选择目录。',
   'file.ZIP_OUTSIDE': ({ name }) => `“${name}”指向压缩包之外。请用相对路径重新打包。`,

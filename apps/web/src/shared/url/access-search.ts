@@ -24,8 +24,8 @@ export const validateAccessSearch = searchValidator({
 export type AccessSearch = ReturnType<typeof validateAccessSearch>;
 
 /** Returns the path and query of the Access page that explains why an action was refused. */
-export function whyAddress({ about, needs }: Fault): string {
+export function whyAddress({ details, needs }: Fault): string {
   const { ensemble: on = null, path: at = null } = needs ?? {};
-  const search = { right: about, ...(on === null ? {} : { on }), ...(at === null ? {} : { at }) };
+  const search = { right: details?.right, ...(on === null ? {} : { on }), ...(at === null ? {} : { at }) };
   return `/access?${new URLSearchParams(search as Record<string, string>)}`;
 }

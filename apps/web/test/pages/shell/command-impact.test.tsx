@@ -1,10 +1,12 @@
 // @vitest-environment happy-dom
+
 import { act, cleanup, fireEvent, render, screen } from '@testing-library/react';
 import { afterEach, expect, it, vi } from 'vitest';
 import { changeOf } from '../../../src/pages/shell/command-impact.ts';
 import { cutValueOf } from '../../../src/pages/shell/cut-value.ts';
 import { isRunning, runLines, shell } from '../../../src/pages/shell/shell-store.ts';
 import { EntryView } from '../../../src/pages/shell/transcript.tsx';
+import { impactOf } from '../../shared/impact/impact-of.ts';
 
 const initial = shell.get();
 const both = (text: string) => ({ en: text, zh: text });
@@ -29,9 +31,16 @@ afterEach(() => {
 async function type(risk: string | null, ...lines: string[]): Promise<string[]> {
   const sent: string[] = [];
   const ifDeleted = { risk, text: both('The topic is lost.') };
-  const own = { name: both('Kafka'), text: both('Kafka: a topic.'), ifDeleted, command: null };
+  const own = {
+    name: both('Kafka'),
+    text: both('Kafka: a topic.'),
+    ifDeleted,
+    ifChanged: ifDeleted,
+    command: null,
+  };
+  const impact = risk === 'harmful' ? impactOf({ own }, 'delete') : impactOf({ own });
   vi.stubGlobal('fetch', async (_: unknown, { body }: RequestInit) => {
-    if (typeof body !== 'string') return risk === null ? Response.error() : Response.json({ own, below: [] });
+    if (typeof body !== 'string') return risk === null ? Response.error() : Response.json(impact);
     sent.push(JSON.parse(body).line);
     return Response.json(done);
   });

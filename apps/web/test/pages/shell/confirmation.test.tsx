@@ -1,4 +1,5 @@
 // @vitest-environment happy-dom
+
 import { act, cleanup, fireEvent, render, screen } from '@testing-library/react';
 import { FAULT_TEXTS } from '@vivarium/contract';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
@@ -9,12 +10,17 @@ import {
   type TranscriptEntry,
 } from '../../../src/pages/shell/shell-store.ts';
 import { EntryView } from '../../../src/pages/shell/transcript.tsx';
+import { ASSUMED_HARM } from '../../../src/shared/impact/use-impact.ts';
 
 const refused: TranscriptEntry = {
   id: 0,
   line: 'create -s /jobs/job-',
   result: null,
-  fault: { code: 'REVIEW_NEEDED', ...FAULT_TEXTS.REVIEW_NEEDED },
+  fault: {
+    code: 'REVIEW_NEEDED',
+    ...FAULT_TEXTS.REVIEW_NEEDED,
+    confirmations: [{ code: 'REVIEW_NEEDED', names: [] }],
+  },
   isAnew: false,
   notRun: [],
 };
@@ -48,13 +54,20 @@ const finished = () =>
   act(() => expect.poll(() => shell.get().entries.every((entry) => entry.result !== null)).toBe(true));
 
 it.each([
-  ['deleteall /brokers', true],
+  ['deleteall /brokers', ASSUMED_HARM],
   ['delete /brokers', undefined],
-])('keeps the harm of `%s` for a later question, unless it was just accepted', async (line, needsName) => {
-  confirmEntry({ ...refused, line, impact: { needsName: true } as NonNullable<TranscriptEntry['impact']> });
-  await finished();
-  expect(shell.get().entries.map(({ impact }) => impact?.needsName)).toEqual([needsName]);
-});
+])(
+  'keeps the harm of `%s` for a later question, unless it was just accepted',
+  async (line, confirmations) => {
+    confirmEntry({
+      ...refused,
+      line,
+      impact: { confirmations: ASSUMED_HARM } as NonNullable<TranscriptEntry['impact']>,
+    });
+    await finished();
+    expect(shell.get().entries.map(({ impact }) => impact?.confirmations)).toEqual([confirmations]);
+  },
+);
 
 it('runs a confirmed shell command once if it is confirmed again while it runs', async () => {
   confirm(0);
@@ -77,7 +90,28 @@ it.each<[string, Partial<TranscriptEntry>, boolean, number]>([
   ['does not run a canceled write', { isDeclined: true }, false, 0],
   [
     'does not accept a lockout',
-    { fault: { code: 'LOCKS_EVERYBODY', ...FAULT_TEXTS.LOCKS_EVERYBODY } },
+    {
+      fault: {
+        code: 'LOCKS_EVERYBODY',
+        ...FAULT_TEXTS.LOCKS_EVERYBODY,
+        confirmations: [{ code: 'LOCKS_EVERYBODY', names: [] }],
+      },
+    },
+    false,
+    0,
+  ],
+  [
+    'does not accept what a review comes with',
+    {
+      fault: {
+        code: 'REVIEW_NEEDED',
+        ...FAULT_TEXTS.REVIEW_NEEDED,
+        confirmations: [
+          { code: 'REVIEW_NEEDED', names: [] },
+          { code: 'PROTECTED', names: ['/jobs'] },
+        ],
+      },
+    },
     false,
     0,
   ],

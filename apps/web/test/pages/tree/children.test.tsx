@@ -428,7 +428,7 @@ it('a clean-up deletes by the rule that was previewed, at the chosen rate', asyn
   expect(bench.posts.map(([, body]) => body)).toEqual([
     { path: '/a', rule: { days: 30, anyDepth: false, anyChildless: false, withoutData: false } },
     { path: '/a', rule: { days: 7, anyDepth: true, anyChildless: true, withoutData: true } },
-    { plan: 'cleanupPlan', typedName: '', ephemeralsToo: false, perSecond: 20, guard },
+    { plan: 'cleanupPlan', perSecond: 20, guard },
   ]);
   expect([onEnd.mock.calls.length, toast.get()?.text]).toEqual([1, 'Deleted 2 znodes.']);
 });

@@ -45,7 +45,7 @@ describe('the API client', () => {
     ['HARMS_APPLICATION', { harmful: true }],
   ])('a write that fails with %s', (code, confirmation) => {
     it.each([true, false])('is resent only if the user confirms it: %s', async (isConfirmed) => {
-      const fault = { code, meaning: '', next: '', about: 'zk2, zk3' };
+      const fault = { code, meaning: '', next: '', confirmations: [{ code, names: ['zk2', 'zk3'] }] };
       const fetch = stubFetch().mockResolvedValueOnce(Response.json(fault, { status: 428 }));
       const guard = { reviewed: true };
       const outcome = post('/api/tree/set', { ...SET, guard }).catch(faultOf);

@@ -3,7 +3,9 @@ import { askToConfirm, confirmationPrompt } from '../../../src/shared/http/confi
 
 it('gives each of two concurrent large writes its own answer', async () => {
   const members = ['zk1', 'zk2'];
-  const answers = members.map((meaning) => askToConfirm({ code: 'LIMIT_UNKNOWN', meaning, next: '' }));
+  const answers = members.map((meaning) =>
+    askToConfirm({ code: 'LIMIT_UNKNOWN', meaning, next: '' }, { en: '', zh: '' }),
+  );
   for (const member of members) {
     await expect.poll(() => confirmationPrompt.get()?.fault.meaning).toBe(member);
     confirmationPrompt.get()?.answer(member === 'zk1');

@@ -36,7 +36,12 @@ describe('English and Chinese translations', () => {
   });
 
   it('name the limit that a refusal is about', () => {
-    const fault = { code: 'TOO_LARGE', about: 'FIELD_LENGTH servers 32768', meaning: '', next: '' };
+    const fault = {
+      code: 'TOO_LARGE',
+      details: { kind: 'FIELD_LENGTH', values: ['servers', '32768'] },
+      meaning: '',
+      next: '',
+    };
     expect(zhFaultText(fault).meaning).toBe('“servers”最多 32,768 个字符。');
   });
 

@@ -1,4 +1,5 @@
 // @vitest-environment happy-dom
+
 import { QueryClientProvider } from '@tanstack/react-query';
 import { cleanup, fireEvent, render, screen, waitFor } from '@testing-library/react';
 import {
@@ -10,9 +11,11 @@ import {
 } from '@vivarium/contract';
 import { afterEach, expect, it, vi } from 'vitest';
 import { createQueryClient } from '../../../src/shared/api/query-client.ts';
-import { ImpactField, ImpactNote } from '../../../src/shared/impact/impact.tsx';
-import { useImpactGuard } from '../../../src/shared/impact/use-impact.ts';
+import { ConsentFields, useConsent } from '../../../src/shared/confirmation/consent.tsx';
+import { ImpactNote } from '../../../src/shared/impact/impact.tsx';
+import { useImpactCheck } from '../../../src/shared/impact/use-impact.ts';
 import { text } from '../../pages/applications/samples.ts';
+import { impactOf } from './impact-of.ts';
 
 afterEach(() => {
   cleanup();
@@ -28,12 +31,13 @@ const meaning = (risk: ZnodeRisk): ZnodeMeaning => ({
 });
 
 function Form({ path, change }: { readonly path: string | null; readonly change: ProposedChange }) {
-  const guard = useImpactGuard(path, change);
+  const check = useImpactCheck(path === null ? [] : [path], change);
+  const consent = useConsent([check.confirmations], { path: path ?? '/' });
   return (
     <>
-      <ImpactNote check={guard} />
-      <ImpactField guard={guard} />
-      <input type="submit" disabled={!guard.isReady} />
+      <ImpactNote check={check} />
+      <ConsentFields consent={consent} />
+      <input type="submit" disabled={check.isPending || !consent.isGiven} />
     </>
   );
 }
@@ -43,7 +47,8 @@ const note = () => screen.queryByTestId('meaning-note')?.textContent ?? '';
 const type = (value: string) =>
   fireEvent.change(screen.getByLabelText('Type orders to confirm'), { target: { value } });
 
-async function show(answer: ZnodeMeanings | null, change: ProposedChange) {
+async function show(meanings: ZnodeMeanings | null, change: ProposedChange, isHarmful = true) {
+  const answer = meanings && (isHarmful ? impactOf(meanings, change) : impactOf(meanings));
   const fault = { code: 'INTERNAL', ...FAULT_TEXTS.INTERNAL };
   vi.stubGlobal('fetch', async () => Response.json(answer ?? fault, { status: answer ? 200 : 500 }));
   const client = createQueryClient();
@@ -75,7 +80,7 @@ it('asks for the name again at the next save', async () => {
 
 it('neither asks for the name nor promises safety when a file that users edit is saved', async () => {
   const ifChanged = { risk: 'safe', text: text('Effect of a save.') } as const;
-  await show({ own: { ...meaning('harmful'), ifChanged }, below: [] }, 'save');
+  await show({ own: { ...meaning('harmful'), ifChanged }, below: [] }, 'save', false);
   expect([note(), isReady()]).toEqual(['Solr: a collection. If you change it: Effect of a save.', true]);
 });
 
@@ -101,7 +106,7 @@ it.each([
 ] satisfies [string, ZnodeMeanings | null, ProposedChange, RegExp, boolean][])(
   'says what changing %s does, and asks for the name only if that may do harm',
   async (_, answer, change, said, isFree) => {
-    await show(answer, change);
+    await show(answer, change, !isFree);
     expect(note()).toMatch(said);
     expect([isReady(), screen.queryByLabelText('Type orders to confirm') === null]).toEqual([isFree, isFree]);
   },

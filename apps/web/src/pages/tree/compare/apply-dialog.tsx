@@ -7,7 +7,6 @@ import { PlanDialog } from '../../../shared/jobs/plan-dialog.tsx';
 import { titlePath } from '../../../shared/jobs/scope.ts';
 import { usePlanJob } from '../../../shared/jobs/use-plan-job.ts';
 import { usePreview } from '../../../shared/jobs/use-preview.ts';
-import { useTypedName } from '../../../shared/jobs/use-typed-name.tsx';
 import { escapeInvisible } from '../../../shared/path.ts';
 import { useEnsembleLabel } from '../../../shared/stores/use-ensemble-label.ts';
 import { Checkbox } from '../../../shared/ui/controls/field.tsx';
@@ -32,7 +31,6 @@ export function ApplyDialog({ job: id, compared, paths, excluded, onClose }: App
     doneText: (job) => t('apply.done', { n: writesOf(job) }),
     onDone: () => onClose(true),
   });
-  const { typedName, isConfirmed, field } = useTypedName(applying.preview.plan);
   const deletes = countOf(applying.preview.plan, 'delete');
   const [from, to] = [compared.other, compared.path].map(escapeInvisible) as [string, string];
   const label = useEnsembleLabel();
@@ -60,11 +58,8 @@ export function ApplyDialog({ job: id, compared, paths, excluded, onClose }: App
       renew={{ text: t('apply.again'), run: () => onClose(true) }}
       danger={countOf(preview.plan, 'delete') > 0}
       action={deletes === 0 ? t('apply.write') : t('apply.delete', { n: deletes })}
-      isConfirmed={isConfirmed}
-      onStart={() => applying.start({ overwrite: true, typedName })}
+      onStart={() => applying.start({ overwrite: true })}
       onClose={() => onClose(applying.job !== undefined)}
-    >
-      {field}
-    </PlanDialog>
+    />
   );
 }

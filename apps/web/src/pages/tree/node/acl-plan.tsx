@@ -1,10 +1,10 @@
 import { useQueryClient } from '@tanstack/react-query';
-import type { AclView, Fault } from '@vivarium/contract';
-import { useEffect, useEffectEvent, useState } from 'react';
+import type { AclView } from '@vivarium/contract';
+import { useEffect, useEffectEvent } from 'react';
 import { planTreeAcl, setTreeAclMutation } from '../../../shared/api/jobs.ts';
 import { invalidateNode } from '../../../shared/api/tree.ts';
-import { ImpactField, ImpactNote } from '../../../shared/impact/impact.tsx';
-import { harmGuardOf, useImpactGuard } from '../../../shared/impact/use-impact.ts';
+import { ImpactNote } from '../../../shared/impact/impact.tsx';
+import { useImpactCheck } from '../../../shared/impact/use-impact.ts';
 import { useJobTexts } from '../../../shared/jobs/en.ts';
 import { countOf } from '../../../shared/jobs/job-labels.ts';
 import { PlanDialog } from '../../../shared/jobs/plan-dialog.tsx';
@@ -12,13 +12,7 @@ import { titlePath } from '../../../shared/jobs/scope.ts';
 import { useJobEnd } from '../../../shared/jobs/use-job.ts';
 import { usePlanJob } from '../../../shared/jobs/use-plan-job.ts';
 import { usePreview } from '../../../shared/jobs/use-preview.ts';
-import { Checkbox } from '../../../shared/ui/controls/field.tsx';
 import { useNodeTexts } from '../en.ts';
-
-/** Whether the server has refused an ACL that would lock someone out. The user may override that. */
-export function isLockOut(fault: Fault | null): boolean {
-  return ['LOCKS_EVERYBODY', 'LOCKS_DASHBOARD', 'KEEPER_DROPS_ACL'].includes(fault?.code ?? '');
-}
 
 interface AclPlanProps {
   readonly path: string;
@@ -33,11 +27,11 @@ export function AclPlan({ path, acl, onClose, onDone }: AclPlanProps) {
   const t = useNodeTexts();
   const tJob = useJobTexts();
   const queries = useQueryClient();
-  const [lockOut, setLockOut] = useState(false);
-  const impact = useImpactGuard(path, 'aclBelow');
+  const impact = useImpactCheck([path], 'aclBelow');
   const request = { path, acl: [...acl] };
   const setting = usePlanJob(usePreview(planTreeAcl, request), setTreeAclMutation, {
     paths: [path],
+    impact,
     doneText: (job) => tJob('done.acl', { n: countOf(job, 'set') }),
     onDone,
   });
@@ -54,18 +48,8 @@ export function AclPlan({ path, acl, onClose, onDone }: AclPlanProps) {
       of={setting}
       form={<ImpactNote check={impact} />}
       action={t('editor.send')}
-      isConfirmed={impact.isReady && (lockOut || !isLockOut(setting.fault))}
-      onStart={() =>
-        setting.start({ ...request, guard: { ...harmGuardOf(impact), ...(lockOut && { lockOut }) } })
-      }
+      onStart={() => setting.start(request)}
       onClose={onClose}
-    >
-      <ImpactField guard={impact} />
-      {isLockOut(setting.fault) ? (
-        <Checkbox className="check" checked={lockOut} onCheck={setLockOut}>
-          {t('acl.lockOut')}
-        </Checkbox>
-      ) : null}
-    </PlanDialog>
+    />
   );
 }

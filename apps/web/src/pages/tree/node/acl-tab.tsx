@@ -4,11 +4,12 @@ import { useState } from 'react';
 import { identityQuery } from '../../../shared/api/identity.ts';
 import { setAclMutation } from '../../../shared/api/tree.ts';
 import { useSubmit } from '../../../shared/api/use-submit.ts';
+import { ConsentFields, useConsent } from '../../../shared/confirmation/consent.tsx';
 import { GuardFields, useGuardDraft } from '../../../shared/guard/guard-fields.tsx';
 import { useOfferUndo } from '../../../shared/guard/offer-undo.ts';
 import { useTranslate } from '../../../shared/i18n/language.ts';
-import { ImpactField, ImpactNote } from '../../../shared/impact/impact.tsx';
-import { harmGuardOf, useImpactGuard } from '../../../shared/impact/use-impact.ts';
+import { ImpactNote } from '../../../shared/impact/impact.tsx';
+import { useImpactCheck } from '../../../shared/impact/use-impact.ts';
 import { escapeInvisible } from '../../../shared/path.ts';
 import { aclText, PERMS } from '../../../shared/perms.ts';
 import { useStore } from '../../../shared/store.ts';
@@ -20,7 +21,7 @@ import { onSubmitKey } from '../../../shared/ui/keyboard/submit-key.ts';
 import { FaultNote } from '../../../shared/ui/notes/fault-note.tsx';
 import { dialogCss } from '../../../shared/ui/overlays/dialog.tsx';
 import { useNodeTexts } from '../en.ts';
-import { AclPlan, isLockOut } from './acl-plan.tsx';
+import { AclPlan } from './acl-plan.tsx';
 import { AclRows } from './acl-rows.tsx';
 import { AclTable } from './acl-table.tsx';
 import { AuthButton } from './auth-button.tsx';
@@ -95,16 +96,18 @@ function AclEditor({ node, draft, onEnd }: AclEditorProps) {
   const t = useNodeTexts();
   const offerUndo = useOfferUndo();
   const guard = useGuardDraft(node.path);
-  const impact = useImpactGuard(isBelow ? null : node.path, 'acl');
+  const impact = useImpactCheck(isBelow ? [] : [node.path], 'acl');
   /** The znode as another client has left it, until the user has chosen between the two ACLs. */
   const [theirs, setTheirs] = useState<NodeView | null>(null);
-  const [isSure, setSure] = useState(false);
   const { submit, isPending, fault, reset } = useSubmit(setAclMutation);
+  const consent = useConsent([fault?.confirmations, impact.confirmations], {
+    path: node.path,
+    version: aclText(acl),
+  });
   const [isPreviewed, setPreviewed] = useState(false);
   const path = escapeInvisible(node.path);
   const update = (fields: Partial<AclDraft>): void => setAclDraft(node.path, { ...draft, ...fields });
   const change = (next: AclView[]): void => {
-    setSure(false);
     reset();
     update({ acl: next });
   };
@@ -112,7 +115,7 @@ function AclEditor({ node, draft, onEnd }: AclEditorProps) {
     const body = {
       path: node.path,
       acl: [...acl],
-      guard: { ...guard.guard, ...harmGuardOf(impact), ...(isSure && { lockOut: true }) },
+      guard: { ...guard.guard, ...consent.guard },
     };
     return submit(
       { ...body, aversion: seen.aversion, czxid: seen.czxid },
@@ -134,12 +137,7 @@ function AclEditor({ node, draft, onEnd }: AclEditorProps) {
   // Save appears where Edit ACL was, so a double click must find nothing to save.
   const isChanged = aclText(acl) !== aclText(node.acl);
   const isReady =
-    isChanged &&
-    isWhole &&
-    theirs === null &&
-    guard.isReady &&
-    impact.isReady &&
-    (!isLockOut(fault) || isSure);
+    isChanged && isWhole && theirs === null && guard.isReady && !impact.isPending && consent.isGiven;
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: handles a key of all its fields.
     <div
@@ -161,7 +159,6 @@ function AclEditor({ node, draft, onEnd }: AclEditorProps) {
           : t('acl.op', { path, acl: aclText(acl), version: seen.aversion })}
       </p>
       <ImpactNote check={impact} />
-      <ImpactField guard={impact} />
       {isBelow ? null : <GuardFields draft={guard} />}
       <FaultNote fault={fault} />
       {theirs === null ? null : (
@@ -174,11 +171,7 @@ function AclEditor({ node, draft, onEnd }: AclEditorProps) {
           </div>
         </div>
       )}
-      {isLockOut(fault) ? (
-        <Checkbox className="check" checked={isSure} onCheck={setSure}>
-          {t('acl.lockOut')}
-        </Checkbox>
-      ) : null}
+      <ConsentFields consent={consent} />
       <div className={`row ${css.actions} ${css.pinned}`}>
         <AuthButton acl={acl} />
         <Button disabled={isPending} onClick={onEnd}>

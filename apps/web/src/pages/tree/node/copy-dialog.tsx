@@ -1,11 +1,9 @@
 import { useEffect, useState } from 'react';
 import { copyTreeMutation, planCopy } from '../../../shared/api/jobs.ts';
-import { ImpactField, ImpactNote } from '../../../shared/impact/impact.tsx';
-import { harmGuardOf, useNameGuard } from '../../../shared/impact/use-impact.ts';
+import { ImpactNote } from '../../../shared/impact/impact.tsx';
 import { useJobTexts } from '../../../shared/jobs/en.ts';
 import { countOf } from '../../../shared/jobs/job-labels.ts';
-import { LossConsent } from '../../../shared/jobs/move-losses.tsx';
-import { hasWrites, isPlainSingle, sumOf } from '../../../shared/jobs/plan-counts.ts';
+import { hasWrites, isPlainSingle } from '../../../shared/jobs/plan-counts.ts';
 import { PlanDialog } from '../../../shared/jobs/plan-dialog.tsx';
 import { isSelection, type Scope } from '../../../shared/jobs/scope.ts';
 import { usePlanJob } from '../../../shared/jobs/use-plan-job.ts';
@@ -53,12 +51,13 @@ export function CopyDialog({ way, foreign, onClose, onDone, ...scope }: CopyDial
   const source = foreign && { ensemble: foreign.source };
   const request = { kind, path, target, ...source } as const;
   const { places, open } = useCrossEnsembleCopy(foreign?.source ?? '', path, ensemble, target);
-  const impact = useNameGuard(path, useScopeImpact(kind === 'move' ? scope : null));
+  const impact = useScopeImpact(kind === 'move' ? scope : null);
   const isPath = way === 'rename' ? /^[^/]+$/.test(name) : typed !== '';
   const isValid = isPath && (target !== path || isElsewhere || foreign !== undefined);
   const preview = usePreview(planCopy, isValid && !isElsewhere ? { ...scope, ...request } : null, TYPING_MS);
   const copying = usePlanJob(preview, copyTreeMutation, {
     paths: kind === 'move' ? [target, path] : [target],
+    impact,
     doneText(job) {
       if (job.isSubset) return tJob(`done.${kind}`, places);
       return t(`${way}.done`, { ...places, name: shortPath(displayPath(name), RENAMED_CHARS) });
@@ -69,16 +68,10 @@ export function CopyDialog({ way, foreign, onClose, onDone, ...scope }: CopyDial
   // A move that cannot copy everything would delete nothing, and leave a partial copy.
   const isBlocked = kind === 'move' && countOf(plan, 'failed') > 0;
   const unsaved = useUnsavedWithin(kind === 'move' ? scope : null);
-  const losses = kind === 'move' && !isBlocked ? sumOf(plan?.counts ?? [], 'countersLost', 'quotasLeft') : 0;
-  // A confirmation holds only for the plan and the losses that were shown.
-  const lossKey = `${plan?.id} ${losses}`;
-  const [acceptedKey, setAcceptedKey] = useState<string | null>(null);
-  const acceptLoss = acceptedKey === lossKey;
-  const isConfirmed = unsaved.length === 0 && !isBlocked && impact.isReady && (losses === 0 || acceptLoss);
+  const isConfirmed = unsaved.length === 0 && !isBlocked;
   const send = (): void => {
     if (isElsewhere && isValid) open();
-    else if (isConfirmed && hasWrites(plan))
-      copying.start({ ...request, guard: { ...harmGuardOf(impact), ...(acceptLoss && { acceptLoss }) } });
+    else if (isConfirmed && hasWrites(plan)) copying.start(request);
   };
   const early = useEarlyEnter(preview, send);
   const type = (text: string): void => {
@@ -146,10 +139,6 @@ export function CopyDialog({ way, foreign, onClose, onDone, ...scope }: CopyDial
       ) : null}
       {isTaken && kind === 'copy' ? <CompareInstead path={target} other={path} {...source} /> : null}
       {isBlocked ? <p className="caution">{t('move.blocked')}</p> : null}
-      {losses === 0 ? null : (
-        <LossConsent isGiven={acceptLoss} onChange={(isGiven) => setAcceptedKey(isGiven ? lossKey : null)} />
-      )}
-      <ImpactField guard={impact} />
     </PlanDialog>
   );
 }

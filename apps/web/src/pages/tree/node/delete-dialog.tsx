@@ -2,10 +2,11 @@ import { COUNTER_STEPS_MAX, counterBoundsOf, lacksHashes, type NodeView } from '
 import { useState } from 'react';
 import { deleteNodeMutation } from '../../../shared/api/tree.ts';
 import { useSubmit } from '../../../shared/api/use-submit.ts';
+import { ConsentFields, useConsent } from '../../../shared/confirmation/consent.tsx';
 import { GuardFields, useGuardDraft } from '../../../shared/guard/guard-fields.tsx';
 import { useOfferUndo } from '../../../shared/guard/offer-undo.ts';
-import { ImpactField, ImpactNote } from '../../../shared/impact/impact.tsx';
-import { harmGuardOf, useImpactGuard } from '../../../shared/impact/use-impact.ts';
+import { ImpactNote } from '../../../shared/impact/impact.tsx';
+import { useImpactCheck } from '../../../shared/impact/use-impact.ts';
 import { DeleteSummary } from '../../../shared/jobs/delete-review.tsx';
 import { useJobTexts } from '../../../shared/jobs/en.ts';
 import { HolderNote } from '../../../shared/jobs/holder-note.tsx';
@@ -60,7 +61,8 @@ function DeleteOne({ node, onClose, onGone, onChildren }: DeleteOneProps) {
   const tJob = useJobTexts();
   const offerUndo = useOfferUndo();
   const guard = useGuardDraft(node.path);
-  const impact = useImpactGuard(node.path, 'delete');
+  const impact = useImpactCheck([node.path], 'delete');
+  const consent = useConsent([impact.confirmations], node);
   const unsaved = useUnsavedWithin({ path: node.path });
   const [seen, setSeen] = useState(node.stat);
   const { submit: remove, isPending, fault } = useSubmit(deleteNodeMutation);
@@ -70,7 +72,7 @@ function DeleteOne({ node, onClose, onGone, onChildren }: DeleteOneProps) {
         path: node.path,
         version: seen.version,
         czxid: seen.czxid,
-        guard: { ...guard.guard, ...harmGuardOf(impact) },
+        guard: { ...guard.guard, ...consent.guard },
       },
       {
         onSuccess: ({ undo }) => {
@@ -104,11 +106,14 @@ function DeleteOne({ node, onClose, onGone, onChildren }: DeleteOneProps) {
         by="undo"
         counters={{ due: 0, lost: counterBoundsOf(seen).most > COUNTER_STEPS_MAX ? 1 : 0, lostPaths: [] }}
       />
-      <ImpactField guard={impact} isFocused />
+      <ConsentFields consent={consent} isFocused />
       <GuardFields draft={guard} />
       <FaultNote fault={fault} />
       <DialogActions onCancel={onClose}>
-        <IntentButton disabled={isPending || !guard.isReady || !impact.isReady} onClick={() => void submit()}>
+        <IntentButton
+          disabled={isPending || !guard.isReady || impact.isPending || !consent.isGiven}
+          onClick={() => void submit()}
+        >
           {t('delete.submit')}
         </IntentButton>
       </DialogActions>

@@ -4,8 +4,7 @@ import { planCleanup } from '../../../shared/api/children.ts';
 import { deleteTreeMutation, planDelete } from '../../../shared/api/jobs.ts';
 import { spanText } from '../../../shared/i18n/span-text.ts';
 import { ImpactNote } from '../../../shared/impact/impact.tsx';
-import { harmGuardOf } from '../../../shared/impact/use-impact.ts';
-import { DeleteSummary, deleteLabel, useDeleteConsent } from '../../../shared/jobs/delete-review.tsx';
+import { DeleteSummary, deleteLabel } from '../../../shared/jobs/delete-review.tsx';
 import { useJobTexts } from '../../../shared/jobs/en.ts';
 import { countOf } from '../../../shared/jobs/job-labels.ts';
 import { JobProgress } from '../../../shared/jobs/job-progress.tsx';
@@ -58,8 +57,11 @@ export function DeletePlan({ title, scope, rule, form, onClose, onDone }: Delete
   };
   const preview = usePreview(isSubtree ? planDelete : planCleanup, rule === null ? null : request);
   const unsaved = useUnsavedWithin(scope);
+  const impact = useScopeImpact(isSubtree || countOf(preview.plan, 'ofApplications') > 0 ? scope : null);
   const deleting = usePlanJob(preview, deleteTreeMutation, {
     paths: [path],
+    impact,
+    typedEarly: useEarlyTyping(preview.plan?.id),
     doneText(job) {
       const n = countOf(job, 'deleted');
       return isSubtree && !job.isSubset
@@ -73,8 +75,6 @@ export function DeletePlan({ title, scope, rule, form, onClose, onDone }: Delete
   });
   const { plan } = deleting.preview;
   const n = deletesOf(plan);
-  const impact = useScopeImpact(isSubtree || countOf(plan, 'ofApplications') > 0 ? scope : null);
-  const consent = useDeleteConsent(plan, impact.needsName, useEarlyTyping(plan?.id));
   const exporting = useExport();
   const exportDisabled = useRightDisabledReason('export');
   const hasOwned = applicationsToo || countOf(plan, 'managed') + countOf(plan, 'maybeManaged') > 0;
@@ -106,17 +106,10 @@ export function DeletePlan({ title, scope, rule, form, onClose, onDone }: Delete
         )
       }
       action={hasWrites(preview.plan) ? deleteLabel(plan, tJob) : null}
-      isConfirmed={
-        consent.isGiven &&
-        !impact.isPending &&
-        (!hasRate || isRate(rate)) &&
-        exporting.job?.endedAtMs !== null
-      }
+      isConfirmed={(!hasRate || isRate(rate)) && exporting.job?.endedAtMs !== null}
       onStart={() =>
         deleting.start({
           digest: plan?.digest ?? null,
-          ...consent.answers,
-          guard: harmGuardOf(impact),
           ...(hasRate && { perSecond: Number(rate) }),
         })
       }
@@ -135,7 +128,6 @@ export function DeletePlan({ title, scope, rule, form, onClose, onDone }: Delete
       ) : null}
       {hasRate ? <RateField n={n} rate={rate} onText={setRate} /> : null}
       <DiscardNote paths={unsaved} />
-      {consent.questions}
       {exporting.job === undefined ? null : <JobProgress job={exporting.job} />}
       <FaultNote fault={exporting.fault} />
     </PlanDialog>

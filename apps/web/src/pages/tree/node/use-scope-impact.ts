@@ -1,4 +1,4 @@
-import { type ImpactCheck, useImpactCheck } from '../../../shared/impact/use-impact.ts';
+import { ASSUMED_HARM, type ImpactCheck, useImpactCheck } from '../../../shared/impact/use-impact.ts';
 import type { Scope } from '../../../shared/jobs/scope.ts';
 import { joinPath } from '../../../shared/path.ts';
 
@@ -10,7 +10,6 @@ export function useScopeImpact(scope: Scope | null): ImpactCheck {
   const named = scope?.selection?.names.map((name) => joinPath(scope.path, name));
   const paths = scope === null ? [] : (scope.paths ?? named ?? [scope.path]);
   const check = useImpactCheck(paths.slice(0, EXPLAINED_MAX), 'delete');
-  // Znodes whose meaning was not read count as in use.
   const isAllRead = scope?.selection?.all === undefined && paths.length <= EXPLAINED_MAX;
-  return { ...check, needsName: check.needsName || !isAllRead };
+  return isAllRead ? check : { ...check, confirmations: ASSUMED_HARM };
 }

@@ -59,7 +59,6 @@ export const en = {
   'dialog.stay': 'Znodes created since then will be kept.',
   'dialog.anew': 'Deleted znodes will be recreated with version 0.',
   'dialog.then': 'At that time',
-  'dialog.type': ({ name, n }) => `Type ${name} to restore ${formatInteger(n)} znodes`,
   'dialog.submit': ({ n }) => `Restore ${plural(n, 'znode', 'znodes')}`,
   'dialog.done': ({ n, path }) => `Restored ${plural(n, 'znode', 'znodes')} at ${path}`,
   'tree.now@files': 'Last state',

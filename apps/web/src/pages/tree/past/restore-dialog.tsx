@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
-import { type Fault, TYPED_NAME_ABOVE } from '@vivarium/contract';
+import type { Fault } from '@vivarium/contract';
 import { isText } from '@vivarium/values';
 import { useState } from 'react';
 import { pastNodeQuery, planRestore, restoreMutation } from '../../../shared/api/past.ts';
@@ -12,8 +12,7 @@ import { PlanDialog } from '../../../shared/jobs/plan-dialog.tsx';
 import { titlePath } from '../../../shared/jobs/scope.ts';
 import { usePlanJob } from '../../../shared/jobs/use-plan-job.ts';
 import { usePreview } from '../../../shared/jobs/use-preview.ts';
-import { escapeInvisible, nameOf } from '../../../shared/path.ts';
-import { Field } from '../../../shared/ui/controls/field.tsx';
+import { escapeInvisible } from '../../../shared/path.ts';
 import type { PastMoment } from '../../../shared/url/past-moment.ts';
 import { DataDiff } from '../../../shared/values/data-diff.tsx';
 import { momentText } from './compare-menu.tsx';
@@ -34,7 +33,6 @@ export interface RestoreDialogProps extends RestoreSelection {
 export function RestoreDialog({ path, isWhole, moment, onClose, onDone }: RestoreDialogProps) {
   const t = usePastTreeTexts();
   const tJob = useJobTexts();
-  const [typedName, setTyped] = useState('');
   const request = { path, at: moment.at, below: isWhole };
   // If the server cannot plan the deletes, the restore goes ahead without them.
   const [unpruned, setUnpruned] = useState<Fault | null>(null);
@@ -54,8 +52,6 @@ export function RestoreDialog({ path, isWhole, moment, onClose, onDone }: Restor
     countOf(plan, 'create') + countOf(plan, 'change') + deletes,
     countOf(plan, 'countersDue'),
   ];
-  const name = nameOf(path);
-  const needsName = n > TYPED_NAME_ABOVE;
   const isDue = hasWrites(preview.plan);
   const writes =
     deletes === 0 ? t('dialog.submit', { n }) : tJob('prune.restore', { n: n - deletes, deletes });
@@ -79,8 +75,7 @@ export function RestoreDialog({ path, isWhole, moment, onClose, onDone }: Restor
       }
       nothing={plan && isAllSame(plan) ? t('dialog.nothing') : undefined}
       action={isDue ? action : null}
-      isConfirmed={!needsName || typedName === name}
-      onStart={() => restoring.start({ ...request, digest: plan?.digest ?? '', typedName })}
+      onStart={() => restoring.start({ ...request, digest: plan?.digest ?? '' })}
       onClose={onClose}
     >
       {later > deletes ? <p>{tJob('prune.later', { n: later - deletes })}</p> : null}
@@ -93,14 +88,6 @@ export function RestoreDialog({ path, isWhole, moment, onClose, onDone }: Restor
         </p>
       ) : null}
       {countOf(plan, 'create') > 0 ? <p className="soft">{t('dialog.anew')}</p> : null}
-      {needsName ? (
-        <Field
-          label={t('dialog.type', { name: escapeInvisible(name), n })}
-          value={typedName}
-          onText={setTyped}
-          data-confirms
-        />
-      ) : null}
     </PlanDialog>
   );
 }

@@ -59,7 +59,6 @@ export const zh: Record<keyof typeof en, Message> = {
   'dialog.stay': '此后创建的 znode 会保留。',
   'dialog.anew': '已删除的 znode 恢复后版本为 0。',
   'dialog.then': '当时',
-  'dialog.type': ({ name, n }) => `输入 ${name} 以恢复 ${formatInteger(n)} 个 znode`,
   'dialog.submit': ({ n }) => `恢复 ${formatInteger(n)} 个 znode`,
   'dialog.done': ({ n, path }) => `已在 ${path} 恢复 ${formatInteger(n)} 个 znode`,
   'tree.now@files': '最后状态',

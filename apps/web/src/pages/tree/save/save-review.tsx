@@ -1,10 +1,11 @@
 import type { JobView } from '@vivarium/contract';
 import { type KeyboardEvent, useRef } from 'react';
 import { cancelJobMutation } from '../../../shared/api/jobs.ts';
+import { ConsentFields } from '../../../shared/confirmation/consent.tsx';
 import { GuardFields } from '../../../shared/guard/guard-fields.tsx';
 import { useApprovalLabel } from '../../../shared/guard/use-approval-label.ts';
 import { currentEnsemble } from '../../../shared/http/address.ts';
-import { ImpactField, ImpactNote } from '../../../shared/impact/impact.tsx';
+import { ImpactNote } from '../../../shared/impact/impact.tsx';
 import { isHeld, isQueued } from '../../../shared/jobs/job-labels.ts';
 import { useJobSubmit } from '../../../shared/jobs/use-job.ts';
 import { displayPath, nameOf } from '../../../shared/path.ts';
@@ -88,7 +89,7 @@ export function SaveReview() {
           </div>
         )}
         <ImpactNote check={impact} />
-        <ImpactField guard={impact} isFocused />
+        <ConsentFields consent={flow.consent} isFocused />
         <GuardFields draft={flow.guard} />
         <DialogActions {...(isSending ? { onClose: close } : { onCancel: cancelReview })}>
           {check.fault !== null && <Button onClick={check.retry}>{t('retry')}</Button>}

@@ -1,9 +1,14 @@
 import { useQuery } from '@tanstack/react-query';
-import { EDITS_MAX, type Fault, type PlanWarning, SELECTION_BYTES_MAX } from '@vivarium/contract';
+import {
+  EDITS_MAX,
+  type Fault,
+  type PlanWarning,
+  protectingPrefix,
+  SELECTION_BYTES_MAX,
+} from '@vivarium/contract';
 import { useEffect, useRef } from 'react';
 import { planEdit } from '../../../shared/api/jobs.ts';
 import { undoForecastQuery } from '../../../shared/api/undo.ts';
-import { protectingPrefix } from '../../../shared/guard/protecting.ts';
 import { faultOf } from '../../../shared/http/fault.ts';
 import { PLAN_WARNINGS, sumOf } from '../../../shared/jobs/plan-counts.ts';
 import { usePreview } from '../../../shared/jobs/use-preview.ts';

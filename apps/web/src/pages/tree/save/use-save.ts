@@ -1,13 +1,9 @@
 import { JAVA_VALUE_BYTES_MAX, type JobView } from '@vivarium/contract';
 import { commonAncestor } from '@vivarium/jute';
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { type Consent, useConsent } from '../../../shared/confirmation/consent.tsx';
 import { type GuardDraft, useGuardDraft } from '../../../shared/guard/guard-fields.tsx';
-import {
-  harmGuardOf,
-  type ImpactGuard,
-  useImpactCheck,
-  useNameGuard,
-} from '../../../shared/impact/use-impact.ts';
+import { type ImpactCheck, useImpactCheck } from '../../../shared/impact/use-impact.ts';
 import { isHeld } from '../../../shared/jobs/job-labels.ts';
 import { useStore } from '../../../shared/store.ts';
 import { type DraftMap, useDrafts } from '../../../shared/stores/drafts.ts';
@@ -27,7 +23,8 @@ export interface SaveFlow {
   readonly include: (paths: readonly string[], isIncluded: boolean) => void;
   readonly check: SaveCheck;
   readonly guard: GuardDraft;
-  readonly impact: ImpactGuard;
+  readonly impact: ImpactCheck;
+  readonly consent: Consent;
   readonly canSave: boolean;
   readonly isSending: boolean;
   readonly job: JobView | undefined;
@@ -54,10 +51,14 @@ export function useSave(): SaveFlow {
   const isWritable = !hasConflicts && included.every(({ write }) => write !== null);
   const check = useSaveCheck(isWritable ? included : []);
   const guard = useGuardDraft(...paths);
-  const impact = useNameGuard(paths.length > 0 ? commonAncestor(paths) : null, useImpactCheck(paths, 'save'));
+  const impact = useImpactCheck(paths, 'save');
+  const consent = useConsent([impact.confirmations], {
+    path: paths.length > 0 ? commonAncestor(paths) : '/',
+  });
   const { send, job } = useSendChanges();
   const isChecking = isPreparing || check.isPending || impact.isPending;
-  const canSave = !isPreparing && !isSending && check.canSend && guard.isReady && impact.isReady;
+  const canSave =
+    !isPreparing && !isSending && check.canSend && guard.isReady && !impact.isPending && consent.isGiven;
   const hasWarnings =
     check.notes.size > 0 ||
     check.fault !== null ||
@@ -76,7 +77,7 @@ export function useSave(): SaveFlow {
     setFailure(null);
     const result = await send(included, check.plan, {
       ...guard.guard,
-      ...harmGuardOf(impact),
+      ...consent.guard,
       reviewed: showsReview,
     });
     if (isOpen.current) saveRequest.set(result === null ? null : 'review');
@@ -100,7 +101,7 @@ export function useSave(): SaveFlow {
   return {
     // An empty review would be laid out only to be replaced.
     showsReview: showsReview && !isStarting,
-    ...{ changes, included, check, guard, impact, canSave, isSending, job, failure },
+    ...{ changes, included, check, guard, impact, consent, canSave, isSending, job, failure },
     include(some, isIncluded) {
       setQueued(false);
       retry.cancel();

@@ -15,7 +15,6 @@ import { PlanDialog } from '../../../shared/jobs/plan-dialog.tsx';
 import { titlePath } from '../../../shared/jobs/scope.ts';
 import { usePlanJob } from '../../../shared/jobs/use-plan-job.ts';
 import { TYPING_MS, usePreview } from '../../../shared/jobs/use-preview.ts';
-import { useTypedName } from '../../../shared/jobs/use-typed-name.tsx';
 import { escapeInvisible } from '../../../shared/path.ts';
 import { useTransferTexts } from '../../../shared/transfer/en.ts';
 import { fileFaultText, findingText, formatName } from '../../../shared/transfer/finding-text.ts';
@@ -100,8 +99,7 @@ export function ImportDialog({ path, onClose, onDone }: ImportDialogProps) {
   const hasExisting = countOf(preview.plan, 'change') + countOf(plan, 'same') > 0;
   const needsAcl = acl.length > 0 || countOf(preview.plan, 'aclNeeded') > 0;
   const deletes = countOf(plan, 'delete');
-  const { typedName, isConfirmed, field: nameField } = useTypedName(plan);
-  const start = (): void => importing.start({ overwrite, typedName });
+  const start = (): void => importing.start({ overwrite });
   // The plan may appear just before Enter is pressed, so Enter never overwrites.
   const enter = (): void => {
     if (writes > 0 && changes + deletes === 0) start();
@@ -180,7 +178,6 @@ export function ImportDialog({ path, onClose, onDone }: ImportDialogProps) {
       // For text, this button replaces Preview, so a double click would reach it.
       isImmediate={!isText && changes + deletes + counters === 0}
       danger={countOf(preview.plan, 'delete') > 0}
-      isConfirmed={isConfirmed}
       actions={
         source === null && text?.trim() ? (
           <Button
@@ -199,9 +196,7 @@ export function ImportDialog({ path, onClose, onDone }: ImportDialogProps) {
       onClose={onClose}
       // Esc waits for the response, because a failure needs the input again.
       onDismiss={isSending ? () => undefined : ask}
-    >
-      {nameField}
-    </PlanDialog>
+    />
   );
   return (
     <>

@@ -119,5 +119,5 @@ export async function packFolder(folder: PickedFolder): Promise<Blob | Fault | '
 }
 
 function tooLarge(limit: keyof typeof LIMIT_TEXTS): Fault {
-  return { code: 'TOO_LARGE', about: limit, ...LIMIT_TEXTS[limit] };
+  return { code: 'TOO_LARGE', details: { kind: limit }, ...LIMIT_TEXTS[limit] };
 }

@@ -1,4 +1,4 @@
-import { CHOSEN_FORMATS, type Fault, type UploadResult } from '@vivarium/contract';
+import { CHOSEN_FORMATS, type Fault, type FaultDetails, type UploadResult } from '@vivarium/contract';
 import type { UploadFormat } from '../../../shared/api/transfer.ts';
 import { escapeInvisible } from '../../../shared/path.ts';
 import { type TranslateTransfer, useTransferTexts } from '../../../shared/transfer/en.ts';
@@ -11,9 +11,8 @@ type Format = NonNullable<UploadFormat['format']>;
 type Encoding = keyof typeof ENCODING_NAMES;
 
 /** Refusals that a wrongly recognised format can explain. */
-const MAYBE_OTHER_FORMAT = /^(?:QUOTES|UNFILLED|SYNTAX|LIST) /;
-const PROFILE_REFUSAL = /^(?:(?:UNKNOWN_)?PROFILE (.*)|NO_PROFILES)$/;
-const TABLE_REFUSAL = /^SYNTAX \d+ (?:ONE|THIRD)_COLUMN$/;
+const MAYBE_OTHER_FORMAT = ['QUOTES', 'UNFILLED', 'SYNTAX', 'LIST'];
+const TABLE_CAUSES = ['ONE_COLUMN', 'THIRD_COLUMN'];
 
 interface ReadAsProps {
   /** The server's answer; null if it refused the file, or is still reading it. */
@@ -26,14 +25,15 @@ interface ReadAsProps {
 /** Shows the format, profile and encoding in which a file was read, where there is a choice, and lets the user change them. */
 export function ReadAs({ upload, fault, choice, onChoose }: ReadAsProps) {
   const t = useTransferTexts();
-  const refusal = fault?.code === 'BAD_UPLOAD' ? (fault.about ?? '') : '';
+  const refusal = (fault?.code === 'BAD_UPLOAD' && fault.details) || {};
+  const { kind = '', cause = '' } = refusal;
   const other = upload?.otherFormat;
   const { header, ...withoutHeader } = choice;
-  const detected = TABLE_REFUSAL.test(refusal) ? 'tsv' : upload?.format;
+  const detected = TABLE_CAUSES.includes(cause) ? 'tsv' : upload?.format;
   const format = choice.format ?? CHOSEN_FORMATS.find((each) => other === undefined && each === detected);
-  const hasFormat = format !== undefined || other !== undefined || MAYBE_OTHER_FORMAT.test(refusal);
+  const hasFormat = format !== undefined || other !== undefined || MAYBE_OTHER_FORMAT.includes(kind);
   const chosenEncoding = choice.encoding === 'detect' ? undefined : choice.encoding;
-  const encoding = upload?.encoding?.name ?? chosenEncoding ?? (refusal.startsWith('NOT_GBK') ? 'gbk' : null);
+  const encoding = upload?.encoding?.name ?? chosenEncoding ?? (kind === 'NOT_GBK' ? 'gbk' : null);
   const isZip = upload?.format === 'zip';
   const names = isZip ? ZIP_ENCODING_NAMES : ENCODING_NAMES;
   const profiles = upload?.profile?.offered ?? profilesOfRefusal(refusal);
@@ -113,9 +113,9 @@ export function ReadAs({ upload, fault, choice, onChoose }: ReadAsProps) {
   );
 }
 
-function profilesOfRefusal(refusal: string): string[] {
-  const match = PROFILE_REFUSAL.exec(refusal);
-  return match === null ? [] : (match[1]?.split(',') ?? ['default']);
+function profilesOfRefusal({ kind, values = [] }: FaultDetails): string[] {
+  if (kind === 'NO_PROFILES') return ['default'];
+  return kind === 'PROFILE' || kind === 'UNKNOWN_PROFILE' ? values : [];
 }
 
 function nameOf(format: string | undefined, t: TranslateTransfer): string {

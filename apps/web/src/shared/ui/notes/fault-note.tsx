@@ -48,8 +48,8 @@ export function FaultAlert({ fault, cause = null }: FaultNoteProps & { readonly 
   const textOf = useFaultText();
   const text = textOf(fault);
   const below = useStream(({ guard }) => guard?.access?.below.map(escapeInvisible).join(t('between.items')));
-  const isOutside = fault.code === 'NO_RIGHT' && fault.about === 'edit' && Boolean(below);
-  const isBackup = fault.about === 'backup';
+  const isOutside = fault.code === 'NO_RIGHT' && fault.details?.right === 'edit' && Boolean(below);
+  const isBackup = fault.details?.right === 'backup';
   const Icon = fault.code === 'NOAUTH' ? Lock : CircleAlert;
   return (
     <div role="alert" className={css.note}>

@@ -1,4 +1,5 @@
 // @vitest-environment happy-dom
+
 import { undo as undoTyping } from '@codemirror/commands';
 import { EditorView } from '@codemirror/view';
 import { QueryObserver } from '@tanstack/react-query';
@@ -13,6 +14,7 @@ import { NodePane } from '../../../../src/pages/tree/node/node-pane.tsx';
 import { templateOf } from '../../../../src/pages/tree/node/template.ts';
 import { rememberView } from '../../../../src/pages/tree/node/value/chosen-views.ts';
 import { SaveBar } from '../../../../src/pages/tree/save/save-bar.tsx';
+import { impactOf } from '../../../shared/impact/impact-of.ts';
 import '../../../../src/pages/tree/save/save-review.tsx';
 import { invalidateNode } from '../../../../src/shared/api/tree.ts';
 import { changeEmitter } from '../../../../src/shared/stores/changes.ts';
@@ -489,7 +491,16 @@ it('deletes only the version that the dialog shows, and offers an undo', async (
 
 it('deletes a large subtree with ephemeral nodes only after both confirmations', async () => {
   const { plan: _held, ...job } = heldJob;
-  const counted = { path: '/a', total: 500, digest: 'abc', counts: [['ephemeral', 1]] };
+  const counted = {
+    path: '/a',
+    total: 500,
+    digest: 'abc',
+    counts: [['ephemeral', 1]],
+    confirmations: [
+      { code: 'WRONG_NAME', names: ['a'], count: 500 },
+      { code: 'EPHEMERALS_INSIDE', names: [], count: 1 },
+    ],
+  };
   bench.answers['/bulk/delete-plan'] = () => ({
     job: { ...job, ...counted, kind: 'deletePlan', state: 'done', endedAtMs: 1, fault: null },
   });
@@ -677,7 +688,7 @@ describe.each([
       ifChanged: effect,
       ifAclChanged: effect,
     };
-    bench.answers['/applications/meaning'] = () => ({ own, below: [] });
+    bench.answers['/applications/meaning'] = () => impactOf({ own }, 'delete', 'save', 'acl');
     bench.answers[route] = () => ({ stat: nodeOf('mine', 4).stat, undo });
     report({ guard: { ...OPEN, prefixes: ['/a'] } });
     if (route === '/tree/delete') await openDelete(nodeOf('old'));

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { protectingPrefix } from '../../../src/shared/guard/protecting.ts';
+import { protectingPrefix } from '../src/index.ts';
 
 it('a protected prefix includes everything below it, but not paths that start alike', () => {
   const prefixes = ['/zookeeper', '/test'];
