@@ -18,8 +18,9 @@ export function withClients(view: EnsembleView): readonly FailoverRecord[] {
     let clients = recovery === known.recovery ? known : { ...known, recovery };
     const isNews = isRecovering(known.recovery, recovery) || known.recovery.verdict !== recovery.verdict;
     const isLast = at === records.length - 1;
-    if (isLast && (isNews || record.state === 'running' || isOutdated(known, view, recovery.fluctuation)))
-      clients = withCounts(clients, record, view);
+    const needsCounts = isNews || record.state === 'running' || isOutdated(known, view, recovery.fluctuation);
+    // Current counts say nothing about an outage that another one has followed.
+    if (isLast && needsCounts) clients = withCounts(clients, record, view);
     return clients === record.clients ? record : { ...record, clients };
   });
   return next.every((each, at) => each === records[at]) ? records : next;
