@@ -359,3 +359,6 @@ export type UndoWarning = (typeof UNDO_WARNINGS)[number];
 
 /** A finding or an alert names at most this many units, such as shards. */
 export const UNITS_NAMED_MAX = 100;
+
+/** The warnings of a plan's rows whose writes are expected to be denied or skipped. */
+export const FAILING_WARNINGS = ['denied', 'overHardQuota', 'belowProtected'] as const;

@@ -86,8 +86,8 @@ async function errorOf(response: Response, base: string, ensemble: string): Prom
   if (
     (status === 403 || status === 404) &&
     response.url.endsWith('/guard') &&
-    body.about !== 'unlock' &&
-    body.about !== 'edit'
+    body.details?.right !== 'unlock' &&
+    body.details?.right !== 'edit'
   )
     return new StartError(`${base} has no ensemble "${ensemble}" that this token may view. Check --ensemble`);
   return new FaultError(body as unknown as Fault);

@@ -1,17 +1,14 @@
 import type { Fault } from '@vivarium/contract';
 import { printable, StartError } from '@vivarium/host';
+import { adviceOf } from './confirm-by-flags.ts';
 
 /** The next step in a terminal, where it differs from that on the page. */
-function nextStepOf({ code, about = '', next }: Fault): string {
+function nextStepOf({ code, about, details = {}, confirmations = [], next }: Fault): string {
+  const advice = confirmations.flatMap((each) => adviceOf(each) ?? []);
+  if (advice.length > 0) return advice.join(' ');
   switch (code) {
-    case 'PROTECTED':
-      return `To write to ${about}, add --confirm ${about}.`;
-    case 'HARMS_APPLICATION':
-      return `It affects ${about}. If that is intended, add --allow-harmful.`;
     case 'PRUNE_PARTIAL':
       return `${next} An export is complete if it leaves out its secrets on purpose, with --exclude.`;
-    case 'REASON_NEEDED':
-      return 'Add --reason TEXT and --ticket ID.';
     case 'MASK_NEEDED':
       return next.replace('vivarium.yaml', 'vivarium.yaml (or in the file given to --connect-config)');
     case 'ROOT_GUESSED':
@@ -19,8 +16,8 @@ function nextStepOf({ code, about = '', next }: Fault): string {
         return "The file's paths start at /. List only paths below --target, or use relative names.";
       return `The file's paths are below ${about}. Use that as --target, or remove it from the names in the file.`;
     case 'BAD_UPLOAD':
-      if (about.includes('PROFILE')) return 'Check --profile.';
-      return /UTF8|^ENCODING /.test(about)
+      if (details.kind?.includes('PROFILE')) return 'Check --profile.';
+      return /UTF8|^ENCODING$/.test(details.kind ?? '')
         ? 'Save the file as UTF-8, or add --encoding gbk or --encoding latin1.'
         : '';
     default:
@@ -29,13 +26,12 @@ function nextStepOf({ code, about = '', next }: Fault): string {
 }
 
 /** The API's text for a wrong encoding names a parameter that commands do not have. */
-function meaningOf({ code, about = '', meaning }: Fault): string {
-  const [kind, line] = about.split(' ');
-  return code === 'BAD_UPLOAD' && kind === 'ENCODING' ? `Line ${line} is not UTF-8.` : meaning;
+function meaningOf({ details, meaning }: Fault): string {
+  return details?.kind === 'ENCODING' ? `Line ${details.line} is not UTF-8.` : meaning;
 }
 
-function causeOf({ code, about, needs }: Fault, below: readonly string[]): string {
-  if (code === 'NO_RIGHT' && about === 'edit' && below.length > 0)
+function causeOf({ details, needs }: Fault, below: readonly string[]): string {
+  if (details?.right === 'edit' && below.length > 0)
     return ` You may write only below ${below.join(', ')}, so --target must be there too.`;
   return needs === undefined ? '' : ` This requires the ${needs.role} role.`;
 }

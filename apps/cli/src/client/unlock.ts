@@ -1,5 +1,5 @@
 import { ConfigError } from '@vivarium/config';
-import { type GuardBody, REASON_MIN } from '@vivarium/contract';
+import { REASON_MIN } from '@vivarium/contract';
 import { StartError } from '@vivarium/host';
 import { nullIf } from '@vivarium/platform';
 import { FaultError } from '@vivarium/server';
@@ -28,18 +28,18 @@ export async function whileUnlocked<Result>(
   const { mode, connection: name } = await api.get('GET /api/guard');
   if (mode !== 'locked') return run();
   let dueMs = 0;
-  let unlockIds: string[] | undefined;
+  let unlockIds: string[] = [];
   const unlock = async (): Promise<void> => {
     if (performance.now() < dueMs) return;
     dueMs = performance.now() + RENEW_MS;
-    const { unlockId } = await api.post('POST /api/guard', {
+    const { unlockId = '' } = await api.post('POST /api/guard', {
       action: 'unlock',
       name,
       reason,
       ticket: ticket ?? '',
     });
     // Any unlock before the previous one has expired.
-    if (unlockId !== undefined) unlockIds = [...(unlockIds ?? []).slice(-1), unlockId];
+    unlockIds = [...unlockIds.slice(-1), unlockId];
   };
   // Neither failure may hide the result of the job. An unlock that cannot be ended expires.
   const ignore = nullIf(FaultError, StartError);
@@ -47,7 +47,6 @@ export async function whileUnlocked<Result>(
   try {
     return await run(async () => void (await unlock().catch(ignore)));
   } finally {
-    const lock: GuardBody = unlockIds === undefined ? { action: 'lock' } : { action: 'lock', unlockIds };
-    await api.post('POST /api/guard', lock).catch(ignore);
+    await api.post('POST /api/guard', { action: 'lock', unlockIds }).catch(ignore);
   }
 }

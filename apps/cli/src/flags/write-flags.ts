@@ -1,3 +1,5 @@
+import { CONFIRMATIONS } from '@vivarium/contract';
+
 /** The flags of a command that previews a write, and then asks for it. */
 export const WRITE_FLAGS = {
   'dry-run': { help: 'show only the preview' },
@@ -7,8 +9,14 @@ export const WRITE_FLAGS = {
     help: 'unlock a locked ensemble, such as one tagged PROD; the audit log records the reason',
   },
   confirm: { value: 'PATH', help: 'allow writes at and below this protected path' },
-  'allow-harmful': { help: 'write even if that would harm a known application, such as Kafka' },
-  'allow-unchecked': {
-    help: "write values above 1 MiB even if a member's jute.maxbuffer could not be checked",
-  },
 } as const;
+
+/** Returns the switches with which a command gives the confirmations that its writes can need. */
+export function confirmationFlags(
+  command: 'import' | 'restore',
+): Record<`allow-${string}`, { help: string }> {
+  const flags = Object.values(CONFIRMATIONS).flatMap(({ flag }) =>
+    flag && (flag.only ?? command) === command ? flag : [],
+  );
+  return Object.fromEntries(flags.map(({ name, help }) => [name, { help }]));
+}

@@ -339,7 +339,7 @@ describe('a Solr configset', () => {
     const conf = dirOf(FILES);
     expect((await deploy([conf], CONFIGSET)).outcome).toBe('done');
     await expect(deploy([conf], CONFIGSET, { prunes: true })).rejects.toThrow(/--allow-harmful/);
-    await deploy([conf], CONFIGSET, { prunes: true, guard: { harmful: true } });
+    await deploy([conf], CONFIGSET, { prunes: true, flags: ['allow-harmful'] });
     expect(await valuesBelow(zk, '/solr/configs')).toMatchObject({ books: '{"trusted":false}' });
     expect(await valuesBelow(zk, CONFIGSET)).toEqual({ ...FILES, lang: '' });
     expect((await deploy([conf], CONFIGSET, CHECK)).outcome).toBe('done');

@@ -255,6 +255,6 @@ describe('a merge conflict', () => {
     const output = await deploy([dir], target).then((report) => report.output, String);
     expect(output).toMatch(/1 value would get a conflict marker.*--allow-broken/);
     expect(await valuesBelow(zk, target)).toEqual(live);
-    expect((await deploy([dir], target, { allowsBroken: true })).outcome).toBe('done');
+    expect((await deploy([dir], target, { flags: ['allow-broken'] })).outcome).toBe('done');
   });
 });

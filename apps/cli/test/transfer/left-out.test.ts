@@ -58,7 +58,7 @@ async function exported(path: string, ending: string, more = {}) {
 }
 
 function imported(source: string, target: string, prunes = false) {
-  const flags = { showsValues: false, allowsBroken: false, allowsUnchecked: false, unlockReason: undefined };
+  const flags = { showsValues: false, flags: [], unlockReason: undefined };
   const confirm = async () => true;
   return importTree({
     ...terminal(),

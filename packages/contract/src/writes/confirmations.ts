@@ -15,9 +15,9 @@ export interface Confirmation {
 
 export interface ConfirmationRule {
   readonly field: keyof Answers;
-  /** The flag with which a command gives it. */
-  readonly flag?: string;
-  /** A command prints this if the flag is missing. Default: the error's meaning and the flag. */
+  /** The switch with which a command gives it. `only` names the one command that has it. */
+  readonly flag?: { readonly name: string; readonly help: string; readonly only?: 'import' };
+  /** A command prints this if the flag is missing. Default: a sentence that names the flag. */
   readonly advice?: (subjects: { readonly names: string[]; readonly count?: number }) => string;
   /** A form asks with a checkbox that has this label. */
   readonly checkbox?: LocalText;
@@ -36,7 +36,15 @@ const LOCK_OUT = {
   field: 'lockOut',
   checkbox: { en: 'Set this ACL anyway', zh: '仍然设置此 ACL' },
 } as const;
-const BROKEN = { field: 'allowBroken', flag: 'allow-broken', isWarning: true } as const;
+const BROKEN = {
+  field: 'allowBroken',
+  flag: {
+    name: 'allow-broken',
+    help: 'replace valid values even if the new ones have syntax errors',
+    only: 'import',
+  },
+  isWarning: true,
+} as const;
 
 const RULES = {
   REVIEW_NEEDED: { field: 'reviewed' },
@@ -64,7 +72,7 @@ const RULES = {
   },
   HARMS_APPLICATION: {
     field: 'harmful',
-    flag: 'allow-harmful',
+    flag: { name: 'allow-harmful', help: 'write even if that would harm a known application, such as Kafka' },
     advice: ({ names: [root] }) => `It affects ${root}. If that is intended, add --allow-harmful.`,
     asksName: true,
     dialog: { en: 'Change an application’s znode?', zh: '要更改应用的节点吗？' },
@@ -81,7 +89,10 @@ const RULES = {
   },
   LIMIT_UNKNOWN: {
     field: 'uncheckedMembers',
-    flag: 'allow-unchecked',
+    flag: {
+      name: 'allow-unchecked',
+      help: "write values above 1 MiB even if a member's jute.maxbuffer could not be checked",
+    },
     advice: ({ names }) => `Verify jute.maxbuffer on ${names.join(', ')}, then add --allow-unchecked.`,
     dialog: { en: 'Write without checking every member?', zh: '部分成员未经检查，仍要写入吗？' },
   },
@@ -91,7 +102,8 @@ const RULES = {
 export type ConfirmationCode = keyof typeof RULES;
 
 /** How each confirmation is given and asked for, by the code of the error that a write gets without it. */
-export const CONFIRMATIONS: Readonly<Record<ConfirmationCode, ConfirmationRule>> = RULES;
+export const CONFIRMATIONS: { readonly [Code in ConfirmationCode]: ConfirmationRule & (typeof RULES)[Code] } =
+  RULES;
 
 /** Returns the fields that give these confirmations. Only the user can give a reason. */
 export function answersTo(confirmations: readonly Confirmation[]): Answers {

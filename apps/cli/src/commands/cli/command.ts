@@ -1,7 +1,7 @@
+import { CONFIRMATIONS } from '@vivarium/contract';
 import type { Declaration } from '../../flags/command.ts';
 import { SERVER_FLAGS } from '../../flags/connection-flags.ts';
 import { under, wrong } from '../../flags/flag.ts';
-import { WRITE_FLAGS } from '../../flags/write-flags.ts';
 
 export const FLAGS = {
   '-server': { value: 'HOST:PORT,…/CHROOT', help: 'servers (default: localhost:2181)' },
@@ -25,7 +25,7 @@ export const FLAGS = {
     help: 'the value for "set PATH" or "create PATH [ACL]", byte for byte; "-" is standard input',
   },
   output: { value: 'FILE', help: 'save the value from "get PATH", byte for byte; "-" is standard output' },
-  'allow-unchecked': WRITE_FLAGS['allow-unchecked'],
+  'allow-unchecked': { help: CONFIRMATIONS.LIMIT_UNKNOWN.flag.help },
   ...under(
     'The lock, protected paths and masks of --connect-config apply. These flags lift them for the whole session:',
     {

@@ -2,7 +2,7 @@ import { CHOSEN_FORMATS } from '@vivarium/contract';
 import type { Declaration } from '../../flags/command.ts';
 import { JSON_FLAG } from '../../flags/flag.ts';
 import { TARGET_FLAGS } from '../../flags/target-flags.ts';
-import { WRITE_FLAGS } from '../../flags/write-flags.ts';
+import { confirmationFlags, WRITE_FLAGS } from '../../flags/write-flags.ts';
 
 export const FLAGS = {
   target: { value: 'PATH', help: "znode whose children are the directory's contents" },
@@ -12,7 +12,7 @@ export const FLAGS = {
     help: 'show only the plan, and exit with 4 if anything would change, or else with 3 if a value could not be compared',
   },
   ...WRITE_FLAGS,
-  'allow-broken': { help: 'replace valid values even if the new ones have syntax errors' },
+  ...confirmationFlags('import'),
   reason: { value: 'TEXT', help: 'reason for the audit log (default: that of --unlock)' },
   ticket: { value: 'ID', help: 'ticket for the audit log' },
   'keep-line-breaks': {

@@ -1,6 +1,7 @@
 import { resolve } from 'node:path';
-import { count, plural } from '@vivarium/base';
+import { count } from '@vivarium/base';
 import {
+  FAILING_WARNINGS,
   findingMeaning,
   type GuardView,
   IMPORT_NOTES,
@@ -15,7 +16,7 @@ import {
   type WriteGuard,
 } from '@vivarium/contract';
 import { StartError } from '@vivarium/host';
-import { isWithin, movedPath, nameOf } from '@vivarium/jute';
+import { isWithin, movedPath } from '@vivarium/jute';
 import { CloseStack, DEFAULT_DATA_DIR } from '@vivarium/platform';
 import {
   countOf,
@@ -26,6 +27,7 @@ import {
   withConfirmedPath,
 } from '@vivarium/server';
 import { type CommandApi, type CommandOptions, openApi, rethrow } from '../../client/command-api.ts';
+import { confirmByFlags } from '../../client/confirm-by-flags.ts';
 import { followJob, itemsOf, rowsOf } from '../../client/follow-job.ts';
 import { refusalOf } from '../../client/refusal.ts';
 import { checkUnlockReason, whileUnlocked } from '../../client/unlock.ts';
@@ -56,10 +58,10 @@ export interface ImportOptions extends CommandOptions {
   readonly mode: 'write' | 'preview' | 'check';
   readonly prunes: boolean;
   readonly showsValues: boolean;
-  readonly allowsBroken: boolean;
-  readonly allowsUnchecked: boolean;
+  /** See `confirmByFlags`. */
+  readonly flags: readonly string[];
   readonly unlockReason: string | undefined;
-  readonly guard: Pick<WriteGuard, 'reason' | 'ticket' | 'confirm' | 'harmful'>;
+  readonly guard: Pick<WriteGuard, 'reason' | 'ticket' | 'confirm'>;
   /** Asked after the plan. Nothing is written unless it resolves to true. */
   readonly confirm: () => Promise<boolean>;
 }
@@ -158,7 +160,9 @@ async function planAndWrite(
     notify(`${path} is protected. To write there too, add --confirm ${path}.`);
   const isWhole = !rows.some(({ op }) => op === 'fail');
   const hasWrites = preview.rows.some(({ op }) => op !== 'none');
-  const obstacles = hasWrites ? obstaclesOf(preview.job, guard, options) : [];
+  const obstacles = hasWrites ? confirmByFlags(preview.job, options.flags).missing : [];
+  if (hasWrites && mode === 'write' && guard.mode === 'locked' && options.unlockReason === undefined)
+    obstacles.push(`${guard.connection} is locked. This is only a preview. To write, add --unlock "REASON".`);
   if (hasWrites && mode === 'preview') obstacles.push(...(await refusalsOf(api, guard, preview, options)));
   // Each znode may have matched the source when it was read, although the whole target never did. And a revert must not
   // report success while the deploy that it reverts is waiting for approval.
@@ -167,7 +171,8 @@ async function planAndWrite(
   if (obstacles.length > 0) return { outcome: 'rejected', ...report };
   if (mode === 'preview' || !hasWrites)
     return {
-      outcome: isWhole && !rows.some(willFail) ? 'done' : 'incomplete',
+      outcome:
+        isWhole && FAILING_WARNINGS.every((name) => countOf(preview.job, name) === 0) ? 'done' : 'incomplete',
       ...report,
     };
   if (!(await options.confirm())) return { outcome: 'rejected', ...report };
@@ -259,32 +264,6 @@ function checkOutcome({ rows }: Preview, uploads: readonly UploadResult[]): Impo
   return left.length > 0 ? 'uncompared' : 'done';
 }
 
-/** Returns a line for each flag that the write lacks. */
-function obstaclesOf(preview: JobView, guard: GuardView, options: ImportOptions): string[] {
-  const lines: string[] = [];
-  const broken = countOf(preview, 'breaksJson') + countOf(preview, 'breaksSyntax');
-  if (broken > 0 && !options.allowsBroken)
-    lines.push(
-      `${plural(broken, 'valid value')} would be replaced with a syntax error. Fix the source, or add --allow-broken.`,
-    );
-  const conflicts = countOf(preview, 'conflictMarker');
-  if (conflicts > 0 && !options.allowsBroken)
-    lines.push(
-      `${plural(conflicts, 'value')} would get a conflict marker. Resolve the Git conflict, or add --allow-broken.`,
-    );
-  const { uncheckedMembers = [] } = preview;
-  if (uncheckedMembers.length > 0 && !options.allowsUnchecked)
-    lines.push(`Verify jute.maxbuffer on ${uncheckedMembers.join(', ')}, then add --allow-unchecked.`);
-  if (options.mode === 'write' && guard.mode === 'locked' && options.unlockReason === undefined)
-    lines.push(`${guard.connection} is locked. This is only a preview. To write, add --unlock "REASON".`);
-  return lines;
-}
-
-/** Whether the plan expects that the write of a row is denied or skipped. */
-function willFail({ warnings }: ReportRow): boolean {
-  return warnings.some((each) => each === 'denied' || each === 'overHardQuota' || each === 'belowProtected');
-}
-
 /** Asks the server why it would refuse the write. */
 async function refusalsOf(
   api: CommandApi,
@@ -303,17 +282,10 @@ async function refusalsOf(
   }
 }
 
-function requestOf({ job: preview, target }: Preview, options: ImportOptions): ImportBody {
-  const { unlockReason } = options;
-  const { uncheckedMembers = [] } = preview;
-  const guard = {
-    ...(unlockReason && { reason: unlockReason }),
-    ...options.guard,
-    reviewed: true,
-    uncheckedMembers,
-    allowBroken: options.allowsBroken,
-  };
-  return { plan: preview.id, overwrite: true, typedName: nameOf(target) || '/', guard };
+function requestOf({ job }: Preview, { flags, guard: given, unlockReason }: ImportOptions): ImportBody {
+  const { missing: _, guard, ...body } = confirmByFlags(job, flags);
+  const reason = unlockReason && { reason: unlockReason };
+  return { ...body, plan: job.id, overwrite: true, guard: { ...reason, ...given, ...guard } };
 }
 
 function write(api: CommandApi, preview: Preview, options: ImportOptions): Promise<JobView> {

@@ -40,10 +40,9 @@ export async function run({ flags, operands }: Input<typeof FLAGS>, terminal: Te
     prunes: flags.prune === true,
     keepsLineBreaks: flags['keep-line-breaks'] === true,
     showsValues: flags.diff === true,
-    allowsBroken: flags['allow-broken'] === true,
-    allowsUnchecked: flags['allow-unchecked'] === true,
+    flags: Object.keys(flags),
     unlockReason: flags.unlock,
-    guard: omitUnset<ImportOptions['guard']>({ reason, ticket, confirm, harmful: flags['allow-harmful'] }),
+    guard: omitUnset<ImportOptions['guard']>({ reason, ticket, confirm }),
     confirm: async () => write || terminal.confirmName(target),
   });
   if (json) terminal.printJson(report);

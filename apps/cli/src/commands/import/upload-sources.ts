@@ -36,7 +36,7 @@ export async function uploadSources(
     const label = sources.length === 1 ? '' : `${source.path}: `;
     const upload = await uploadSource(api, source, reading, options)
       .catch((error: unknown) => {
-        const lacksProfiles = error instanceof FaultError && error.fault.about === 'NO_PROFILES';
+        const lacksProfiles = error instanceof FaultError && error.fault.details?.kind === 'NO_PROFILES';
         if (lacksProfiles) lackingProfiles += 1;
         if (!lacksProfiles || lackingProfiles === sources.length) throw error;
         return uploadSource(api, source, withoutProfile, options);

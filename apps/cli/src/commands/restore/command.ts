@@ -2,7 +2,7 @@ import type { Declaration } from '../../flags/command.ts';
 import { CONNECTION_FLAGS } from '../../flags/connection-flags.ts';
 import { under, wrong } from '../../flags/flag.ts';
 import { SOURCE_FLAGS } from '../../flags/source-flags.ts';
-import { WRITE_FLAGS } from '../../flags/write-flags.ts';
+import { confirmationFlags, WRITE_FLAGS } from '../../flags/write-flags.ts';
 
 export const FOR_FOLDER = under('New data directory', {
   to: { value: 'DIR', help: 'new data directory; must be empty or not exist' },
@@ -22,6 +22,7 @@ export const FOR_SUBTREE = under(
     subtree: { value: 'PATH', help: 'subtree to restore' },
     prune: { help: 'also delete znodes that were created later' },
     ...WRITE_FLAGS,
+    ...confirmationFlags('restore'),
     data: { value: 'DIR', help: 'directory for the audit log and undo record (default: .vivarium)' },
   },
 );

@@ -1,9 +1,15 @@
 import { tmpdir } from 'node:os';
 import { resolve } from 'node:path';
 import { findPoint, pointLines, type RestoreSource, warningLines } from '@vivarium/backups';
-import { backupMoment, type JobResult, type JobView, protectingPrefix, type WriteGuard } from '@vivarium/contract';
+import {
+  backupMoment,
+  type JobResult,
+  type JobView,
+  protectingPrefix,
+  type WriteGuard,
+} from '@vivarium/contract';
 import { StartError } from '@vivarium/host';
-import { movedPath, nameOf } from '@vivarium/jute';
+import { movedPath } from '@vivarium/jute';
 import { CloseStack, DEFAULT_DATA_DIR, omitUnset, openScratch } from '@vivarium/platform';
 import {
   apiError,
@@ -15,6 +21,7 @@ import {
   withConfirmedPath,
 } from '@vivarium/server';
 import { rethrow } from '../../client/command-api.ts';
+import { confirmByFlags } from '../../client/confirm-by-flags.ts';
 import { type DirectApi, openDirectApi } from '../../client/direct-api.ts';
 import { followJob, itemsOf, rowsOf } from '../../client/follow-job.ts';
 import { resolveEnsemble } from '../../client/resolve-ensemble.ts';
@@ -28,11 +35,10 @@ export interface SubtreeOptions extends RestoreSource {
   readonly print: (line: string) => void;
   /** Unlocks a locked ensemble for this restore, with this reason in the audit log. */
   readonly unlockReason?: string | undefined;
-  /** Whether to write large values although the size limit of a member is unknown. */
-  readonly allowsUnchecked?: boolean | undefined;
+  /** See `confirmByFlags`. */
+  readonly flags?: readonly string[];
   /** Whether to delete the znodes that the source lacks. */
   readonly prunes?: boolean | undefined;
-  readonly allowsHarm?: boolean | undefined;
   /** The protected path that contains `path`. */
   readonly confirmedPath?: string | undefined;
   /** Asked after the preview. Nothing is written unless it resolves to true. */
@@ -111,29 +117,13 @@ async function previewAndWrite(
   const staysLocked = lock !== null && reason === undefined;
   // A long preview scrolls the first notice out of sight.
   if (staysLocked) print(lock);
-  const { uncheckedMembers = [] } = preview;
-  const isUnchecked = uncheckedMembers.length > 0 && options.allowsUnchecked !== true;
-  if (isUnchecked)
-    print(
-      `This is only a preview. Verify jute.maxbuffer on ${uncheckedMembers.join(', ')}, then add --allow-unchecked.`,
-    );
-  if (staysLocked || isUnchecked || !(await options.confirm())) return 'declined';
+  const { missing, guard, ...body } = confirmByFlags(preview, options.flags ?? []);
+  for (const line of missing) print(`This is only a preview. ${line}`);
+  if (staysLocked || missing.length > 0 || !(await options.confirm())) return 'declined';
   signal.throwIfAborted();
   if (lock !== null && reason !== undefined) await api.unlock(reason);
-  const guard = omitUnset<WriteGuard>({
-    reviewed: true,
-    harmful: options.allowsHarm,
-    reason,
-    confirm,
-    uncheckedMembers,
-  });
-  const request = {
-    ...subject,
-    plan: preview.id,
-    digest: preview.digest ?? '',
-    typedName: nameOf(path),
-    guard,
-  };
+  const given = { ...guard, ...omitUnset<WriteGuard>({ reason, confirm }) };
+  const request = { ...subject, ...body, plan: preview.id, digest: preview.digest ?? '', guard: given };
   const job = await follow(await api.post('POST /api/past/restore', request));
   for (const line of resultLines(preview, job, await itemsOf(api, job))) print(line);
   if (job.undo !== null) print(api.undoAdvice(job.id, job.undo.id));

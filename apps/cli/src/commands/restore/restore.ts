@@ -66,8 +66,7 @@ async function intoEnsemble(
     print: terminal.print,
     confirm,
     unlockReason,
-    allowsUnchecked: flags['allow-unchecked'],
-    allowsHarm: flags['allow-harmful'],
+    flags: Object.keys(flags),
     prunes: flags.prune,
     confirmedPath: flags.confirm,
   });
