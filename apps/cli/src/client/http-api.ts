@@ -86,8 +86,7 @@ async function errorOf(response: Response, base: string, ensemble: string): Prom
   if (
     (status === 403 || status === 404) &&
     response.url.endsWith('/guard') &&
-    body.details?.right !== 'unlock' &&
-    body.details?.right !== 'edit'
+    !['unlock', 'edit'].includes((body as Partial<Fault>).details?.right ?? '')
   )
     return new StartError(`${base} has no ensemble "${ensemble}" that this token may view. Check --ensemble`);
   return new FaultError(body as unknown as Fault);

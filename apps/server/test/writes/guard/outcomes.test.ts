@@ -89,6 +89,7 @@ const stable = (record: unknown): string =>
     if (IGNORED.test(key) || value === null) return undefined;
     if (key === 'undo') return 'offered';
     if (key === 'parents') return value.map(({ path }: { path: string }) => path);
+    if (value.constructor === Object) return Object.fromEntries(Object.entries(value).sort());
     return key.endsWith('Sha256') ? value.slice(0, 8) : value;
   }).replaceAll('"', '');
 
