@@ -6,24 +6,15 @@ import { installOnce } from './install-once.ts';
 import { until } from './until.ts';
 import { freshDirectory } from './work-directory.ts';
 
-/** Installing Debian's packages would start their servers, and conda-forge's package has no promtool. */
-const UNPACK = 'mkdir -p "$0"; cd "$0"; apt-get download "$1"; dpkg -x "$1"_*.deb .';
+/** Installing Debian's package would start its server, and conda-forge's package has no promtool. */
+const UNPACK = 'mkdir -p "$0"; cd "$0"; apt-get download prometheus; dpkg -x prometheus_*.deb .';
 
-const PACKAGES = {
-  prometheus: 'prometheus',
-  promtool: 'prometheus',
-  'prometheus-alertmanager': 'prometheus-alertmanager',
-} as const;
+/** Debian's Alertmanager reads its templates from a fixed path, so it runs only if its package is installed. */
+export const ALERTMANAGER = '/usr/bin/prometheus-alertmanager';
 
-/** Returns the path of a program from Debian's packages of Prometheus and Alertmanager. */
-export async function prometheusProgram(name: keyof typeof PACKAGES): Promise<string> {
-  const directory = await installOnce(PACKAGES[name], (target) => [
-    'sh',
-    '-ec',
-    UNPACK,
-    target,
-    PACKAGES[name],
-  ]);
+/** Returns the path of a program from Debian's package of Prometheus. */
+export async function prometheusProgram(name: 'prometheus' | 'promtool'): Promise<string> {
+  const directory = await installOnce('prometheus', (target) => ['sh', '-ec', UNPACK, target]);
   return join(directory, 'usr/bin', name);
 }
 
@@ -77,7 +68,7 @@ export async function startAlertmanager(webhook: string): Promise<{ address: str
   const receivers = [{ name: 'pager', webhook_configs: [{ url: webhook, send_resolved: false }] }];
   writeFileSync(file, JSON.stringify({ route, receivers }));
   const server = spawnGroup(
-    await prometheusProgram('prometheus-alertmanager'),
+    ALERTMANAGER,
     [
       `--config.file=${file}`,
       `--storage.path=${directory}/data`,

@@ -19,9 +19,10 @@ import {
   NEWEST_APACHE,
   startEnsemble,
 } from '../../harness/index.ts';
-import { startAlertmanager, startPrometheus } from '../../harness/prometheus.ts';
+import { ALERTMANAGER, startAlertmanager, startPrometheus } from '../../harness/prometheus.ts';
 import { until } from '../../harness/until.ts';
 import { startServe, terminate } from '../../harness/vivarium-up.ts';
+import { requirePackages } from '../debian-packages.ts';
 import type { Suite, SuiteReport } from '../report.ts';
 
 const RULES = fileURLToPath(new URL('../../../apps/server/prometheus/alerts.yml', import.meta.url));
@@ -50,6 +51,7 @@ export const maintenanceSuite: Suite = {
   name: 'maintenance windows',
   tag: 'release',
   async run(report) {
+    await requirePackages({ 'prometheus-alertmanager': ALERTMANAGER });
     await installApacheVersion(NEWEST_APACHE);
     const cleanUps: (() => unknown)[] = [];
     try {
