@@ -65,13 +65,11 @@ export function MembersPane({ ensemble, lastHour, selected, onSelect }: MembersP
   const isReplaced = (member: MemberView): boolean =>
     member.mode === 'leader' && isAnswering(member) && glyphOf(member, standing) === 'unknown';
   const mode = (member: MemberView) => (
-    <>
-      <span className={css.marked} data-testid="mode">
-        <Glyph kind={glyphOf(member, standing)} size={16} />
-        {isReplaced(member) ? t('glyph.unknown') : modeWord(member, t)}
-      </span>
+    <span className={css.marked} data-testid="mode">
+      <Glyph kind={glyphOf(member, standing)} size={16} />
+      {isReplaced(member) ? t('glyph.unknown') : modeWord(member, t)}
       <MaintenanceMark member={member} />
-    </>
+    </span>
   );
   const advice = (member: MemberView) => (
     <>

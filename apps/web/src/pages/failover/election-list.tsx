@@ -10,6 +10,7 @@ import { Table } from '../../shared/ui/table/table.tsx';
 import { type ElectionRow, electionRows } from './election-rows.ts';
 import { useFailoverTexts } from './en.ts';
 import css from './failover.module.css';
+import { PlannedMark } from './planned-mark.tsx';
 
 interface ElectionListProps {
   readonly ensemble: EnsembleView;
@@ -55,10 +56,11 @@ export function ElectionList({ ensemble, outages, error, current, onChoose }: El
     ) : (
       <span className="faint">{timeText(row)}</span>
     );
-  const cause = ({ text, detail }: ElectionRow) => (
+  const cause = ({ text, detail, record }: ElectionRow) => (
     <>
       {text}
       {detail === '' ? null : <span className="label"> · {detail}</span>}
+      {record === undefined ? null : <PlannedMark record={record} />}
     </>
   );
   return (

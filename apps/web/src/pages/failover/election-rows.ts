@@ -25,6 +25,7 @@ export interface ElectionRow {
   readonly detail: string;
   /** Only a recorded election has a write downtime. */
   readonly downtime?: string;
+  readonly record?: FailoverSummary | MemberOutage;
 }
 
 interface Context {
@@ -65,6 +66,7 @@ function recordRow(summary: FailoverSummary, context: Context): ElectionRow {
   const bounds = startBoundsOf(summary);
   return {
     key: summary.id,
+    record: summary,
     isIncident: true,
     sinceMs: bounds?.min ?? summary.startedAtMs,
     latestMs: bounds?.max,
@@ -104,6 +106,7 @@ export function outageRow(outage: MemberOutage, { t, tFailover }: Omit<Context, 
   return {
     key,
     isIncident: true,
+    record: outage,
     sinceMs: isStartUnobserved ? startBoundsMs.min : sinceMs,
     latestMs: isStartUnobserved ? startBoundsMs.max : undefined,
     text: t(`members.became.${stateName(condition ?? { state: 'silent' })}`, { names: name, n: 1 }),

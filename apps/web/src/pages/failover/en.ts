@@ -116,6 +116,7 @@ export const en = {
   removed: 'Removed',
   outAtStart: ({ name }) => `${name} was already unavailable`,
   'absence.atLeast': ({ took }) => `back after at least ${took}`,
+  planned: ({ reason }) => `planned: ${reason}`,
   absence: ({ took }) => `back after ${took}`,
   'legend.looking': 'election',
   'legend.discovery': 'discovery (agreeing on the epoch)',

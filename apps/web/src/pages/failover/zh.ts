@@ -111,6 +111,7 @@ export const zh: Record<keyof typeof en, Message> = {
   removed: '已移除',
   outAtStart: ({ name }) => `${name} 此前已不可用`,
   'absence.atLeast': ({ took }) => `至少缺席 ${took}`,
+  planned: ({ reason }) => `计划内：${reason}`,
   absence: ({ took }) => `缺席 ${took}`,
   'legend.looking': '选举',
   'legend.discovery': '发现（协商 epoch）',

@@ -1,5 +1,5 @@
-import { mutationOptions, queryOptions } from '@tanstack/react-query';
-import type { MuteBody, StartMaintenanceBody, UnmuteBody } from '@vivarium/contract';
+import { keepPreviousData, mutationOptions, queryOptions } from '@tanstack/react-query';
+import type { MaintenanceWindow, MuteBody, StartMaintenanceBody, UnmuteBody } from '@vivarium/contract';
 import { get, getText, post } from '../http/call.ts';
 import type { UiLanguage } from '../i18n/language.ts';
 import { alertsQuery } from './alerts.ts';
@@ -34,6 +34,16 @@ export const unmuteMutation = mutationOptions({
   onSettled: (_result, _error, _body, _, { client }) =>
     void client.invalidateQueries({ queryKey: alertsQuery.queryKey }),
 });
+
+/** All windows, including ended ones. They are read again whenever the stream reports other active windows. */
+export const maintenanceQuery = (active: readonly MaintenanceWindow[]) =>
+  queryOptions({
+    queryKey: ['maintenance', active.map(({ id }) => id)],
+    queryFn: ({ signal }) => get('/api/maintenance', {}, signal),
+    placeholderData: keepPreviousData,
+    // The same key returns when the last window ends.
+    gcTime: 0,
+  });
 
 export const startMaintenanceMutation = mutationOptions({
   mutationFn: (body: StartMaintenanceBody) => post('/api/maintenance/start', body),

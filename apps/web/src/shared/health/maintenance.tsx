@@ -32,7 +32,7 @@ export function MaintenanceMark({ member }: { readonly member: MemberView }) {
   const windowText = useWindowText();
   const window = useActiveWindows().find((each) => isWindowOf(each, member));
   return window === undefined ? null : (
-    <span className={`label ${css.mark}`} title={windowText(window)}>
+    <span className="label" title={windowText(window)}>
       {t('maintenance')}
     </span>
   );

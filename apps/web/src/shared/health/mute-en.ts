@@ -25,7 +25,7 @@ export const en = {
   'maintenance.open': 'Maintenance…',
   'maintenance.title': 'Start a maintenance window',
   'maintenance.effect':
-    'No alert will be sent while a member in the window is stopped, restarting or catching up. Loss of quorum, other problems and alerts that are already firing will still be sent.',
+    'Stopping or restarting a member in the window will not trigger an alert. Loss of quorum and other problems still will, and alerts that are already firing will continue.',
   'maintenance.ensemble': 'All members',
   'maintenance.replaces': ({ time }) => `This will replace the window that ends at ${time}.`,
   'maintenance.minutes': ({ n }) => plural(n, 'minute', 'minutes'),
