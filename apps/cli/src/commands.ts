@@ -8,6 +8,7 @@ import { DEMO } from './commands/demo/command.ts';
 import { DOCTOR } from './commands/doctor/command.ts';
 import { EXPORT } from './commands/export/command.ts';
 import { IMPORT } from './commands/import/command.ts';
+import { MAINTENANCE } from './commands/maintenance/command.ts';
 import { OPEN } from './commands/open/command.ts';
 import { LOG, SNAPSHOT } from './commands/print/command.ts';
 import { REPAIR } from './commands/repair/command.ts';
@@ -25,6 +26,7 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   up: { ...UP, load: () => import('./commands/up/up.ts') },
   status: { ...STATUS, load: () => import('./commands/status/status.ts') },
   doctor: { ...DOCTOR, load: () => import('./commands/doctor/doctor.ts') },
+  maintenance: { ...MAINTENANCE, load: () => import('./commands/maintenance/maintenance.ts') },
   open: { ...OPEN, load: () => import('./commands/open/open.ts') },
   import: { ...IMPORT, load: () => import('./commands/import/import.ts') },
   export: { ...EXPORT, load: () => import('./commands/export/export.ts') },

@@ -222,8 +222,8 @@ const PROBES: Readonly<Record<string, Probe>> = {
   status: { inspect: (entry) => ['status', ...through(entry)] },
   doctor: { inspect: (entry) => ['doctor', '--for', '1s', '--verbose', ...through(entry)] },
 };
-/** These read the file, but never a znode's value. `check` is what the others are compared with. */
-const WITHOUT_VALUES = ['check', 'access', 'account', 'token'];
+/** These can load the file, but never read a znode's value. `check` is what the others are compared with. */
+const WITHOUT_VALUES = ['check', 'access', 'account', 'token', 'maintenance'];
 
 /** Returns what `vivarium check` printed for an entry. It lists a path with or without the chroot. */
 function checkedFor({ name, top }: Entry): Safeguards {

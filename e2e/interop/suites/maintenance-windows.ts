@@ -50,6 +50,7 @@ interface Stage extends Inbox {
 export const maintenanceSuite: Suite = {
   name: 'maintenance windows',
   tag: 'release',
+  timeoutMinutes: 20,
   async run(report) {
     await requirePackages({ 'prometheus-alertmanager': ALERTMANAGER });
     await installApacheVersion(NEWEST_APACHE);

@@ -85,7 +85,7 @@ async function errorOf(response: Response, base: string, ensemble: string): Prom
     );
   if (
     (status === 403 || status === 404) &&
-    response.url.endsWith('/guard') &&
+    /\/(guard|maintenance)$/.test(response.url) &&
     !['unlock', 'edit'].includes((body as Partial<Fault>).details?.right ?? '')
   )
     return new StartError(`${base} has no ensemble "${ensemble}" that this token may view. Check --ensemble`);

@@ -26,10 +26,13 @@ export const maintenanceList = Type.Object(
 );
 export type MaintenanceList = Static<typeof maintenanceList>;
 
+/** A member's name, address, host or server ID. */
+const memberName = Type.String({ minLength: 1, maxLength: 300 });
+
 export const startMaintenanceBody = Type.Object(
   {
-    /** The member's name, address, host or server ID. Default: the whole ensemble. */
-    member: Type.Optional(Type.String({ minLength: 1, maxLength: 300 })),
+    /** Default: the whole ensemble. */
+    member: Type.Optional(memberName),
     reason: Type.String({ pattern: '\\S', maxLength: 500 }),
     /** From a minute to a week. */
     forMs: Type.Integer({ minimum: MINUTE_MS, maximum: 7 * DAY_MS }),
@@ -38,7 +41,9 @@ export const startMaintenanceBody = Type.Object(
 );
 export type StartMaintenanceBody = Static<typeof startMaintenanceBody>;
 
+/** Without `id` and `member`, it ends the window of the whole ensemble. */
 export const endMaintenanceBody = Type.Object(
-  { id: Type.String({ minLength: 1, maxLength: 40 }) },
+  { id: Type.Optional(Type.String({ minLength: 1, maxLength: 40 })), member: Type.Optional(memberName) },
   noExtraKeys,
 );
+export type EndMaintenanceBody = Static<typeof endMaintenanceBody>;

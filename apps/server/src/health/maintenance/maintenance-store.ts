@@ -1,6 +1,11 @@
 import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
-import type { MaintenanceList, MaintenanceWindow, StartMaintenanceBody } from '@vivarium/contract';
+import type {
+  EndMaintenanceBody,
+  MaintenanceList,
+  MaintenanceWindow,
+  StartMaintenanceBody,
+} from '@vivarium/contract';
 import Type from 'typebox';
 import type { Author } from '../../base/author.ts';
 import { apiError } from '../../base/faults.ts';
@@ -89,10 +94,10 @@ export class MaintenanceStore {
     });
   }
 
-  /** @throws NOT_FOUND unless the window is active, and the errors of the audit log and of the file system */
-  end(id: string, author: Author): Promise<MaintenanceWindow> {
+  /** @throws NOT_FOUND unless the window is active, and the errors of `start` */
+  end(body: EndMaintenanceBody, author: Author): Promise<MaintenanceWindow> {
     return this.#queue.run(async () => {
-      const window = this.active.find((each) => each.id === id);
+      const window = this.#findActive(body);
       if (window === undefined) throw apiError('NOT_FOUND');
       const ended = endedEarly(window, author, this.#deps.wallMs());
       const windows = this.#windows.map((each) => (each === window ? ended : each));
@@ -103,6 +108,16 @@ export class MaintenanceStore {
 
   async close(): Promise<void> {
     await this.#queue.settled();
+  }
+
+  #findActive({ id, member }: EndMaintenanceBody): MaintenanceWindow | undefined {
+    const windowOf = (name: string | null) => this.active.find((each) => each.member === name);
+    if (id !== undefined && member !== undefined)
+      throw apiError('BAD_REQUEST', { about: 'specify either id or member' });
+    if (id !== undefined) return this.active.find((each) => each.id === id);
+    if (member === undefined) return windowOf(null);
+    // The member may have left the ensemble.
+    return windowOf(member) ?? windowOf(resolveMember(member, this.#deps.members()).name);
   }
 
   async #write(

@@ -107,7 +107,8 @@ export const SERVER_DOCS = {
     response: WINDOW,
   },
   'POST /api/maintenance/end': {
-    description: 'Ends an active maintenance window. A problem that remains then sends its alert.',
+    description:
+      'Ends the active maintenance window with this `id`, that of `member`, or else that of the whole ensemble. A problem that remains then sends its alert.',
     body: { id: WINDOW.id },
     response: { ...WINDOW, untilMs: NOW_MS + 600_000, endedBy: 'token:ci' },
   },

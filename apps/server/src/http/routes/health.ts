@@ -35,5 +35,5 @@ export const healthRoutes = ({ health, maintenance, connection }: HealthRouteDep
     'POST /api/maintenance/start': (request) =>
       maintenance.start(request.body, authorOf(request)).finally(() => health.refresh()),
     'POST /api/maintenance/end': (request) =>
-      maintenance.end(request.body.id, authorOf(request)).finally(() => health.refresh()),
+      maintenance.end(request.body, authorOf(request)).finally(() => health.refresh()),
   });

@@ -42,10 +42,10 @@ it('lists and ends the window of a member that has left, and keeps it ended if t
   const { id } = await store.start({ ...HOUR, member: '2' }, ANN);
   Object.assign(world, { members: [], nowMs: 9_000 });
   expect(store.active).toMatchObject([{ id }]);
-  await store.end(id, ANN);
+  await store.end({ member: 'zk2:2181' }, ANN);
   world.nowMs = 2_000;
   expect(store.active).toEqual([]);
-  await expect(store.end(id, ANN)).rejects.toThrow('NOT_FOUND');
+  await expect(store.end({ id }, ANN)).rejects.toThrow('NOT_FOUND');
 });
 
 it('starts no window that cannot be audited', async () => {

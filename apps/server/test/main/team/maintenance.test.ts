@@ -60,10 +60,14 @@ it('lists and audits a window, which survives a restart until it is ended', asyn
 
 it('sends a job that waits for approval once, only to subscribers, and without its value or reason', async () => {
   const jobOf = async (id: string) => (await get<{ job: JobView }>(`jobs/one?id=${id}`)).job;
-  const start = async (route: string, body: object) =>
-    (await post(route, body)).json<{ job: JobView }>().job.id;
+  const start = async (route: string, body: object) => {
+    const sent = await post(route, body);
+    expect(sent.status, sent.text).toBe(200);
+    return sent.json<{ job: JobView }>().job.id;
+  };
   const plan = await start('bulk/delete-plan', { path: '/app' });
-  const digest = await until('the plan is ready', async () => (await jobOf(plan)).digest);
+  await until('the plan is ready', async () => (await jobOf(plan)).state === 'done');
+  const { digest } = await jobOf(plan);
   const guard = { reviewed: true, reason: 'the secret has leaked' };
   const id = await start('bulk/delete', { plan, digest, guard });
   const { body } = await receiver.message(0);

@@ -13,6 +13,8 @@ export interface ServedFile {
   /** The events of the server's log. */
   readonly events: Record<string, string>[];
   readonly member: { stop(): Promise<void>; start(): Promise<void> };
+  readonly url: string;
+  tokenOf(name: string): string | undefined;
   /** Returns a client with the API token of this name. */
   as(token: string): Asker;
   /** Replaces `ensembles:` and `access:` in the file. */
@@ -68,6 +70,10 @@ export async function serveFile(
         member = await startMember(member.clientPort ?? 0);
       },
     },
+    get url() {
+      return `http://127.0.0.1:${server.port}`;
+    },
+    tokenOf: (name) => tokens.get(name),
     as: (token) =>
       Asker.of(`http://127.0.0.1:${server.port}`, { authorization: `Bearer ${tokens.get(token)}` }),
     write,
