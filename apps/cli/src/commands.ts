@@ -4,6 +4,7 @@ import { BACKUP } from './commands/backup/command.ts';
 import { CHECK } from './commands/check/command.ts';
 import { CLI } from './commands/cli/command.ts';
 import { COMPARE } from './commands/compare/command.ts';
+import { COMPLETION } from './commands/completion/command.ts';
 import { DEMO } from './commands/demo/command.ts';
 import { DOCTOR } from './commands/doctor/command.ts';
 import { EXPORT } from './commands/export/command.ts';
@@ -47,5 +48,9 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   snapshot: {
     ...SNAPSHOT,
     load: async () => (await import('./commands/print/print.ts')).printer('snapshot'),
+  },
+  completion: {
+    ...COMPLETION,
+    load: async () => (await import('./commands/completion/completion.ts')).completer(COMMANDS),
   },
 };

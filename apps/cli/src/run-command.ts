@@ -4,18 +4,12 @@ import { type Command, helpOf, type Input } from './flags/command.ts';
 import { parseFlags } from './flags/flag.ts';
 import { consumedByNpm } from './flags/npm-options.ts';
 import { UsageError } from './flags/usage-error.ts';
-import { Terminal } from './terminal/terminal.ts';
+import { openTerminal, type Terminal } from './terminal/terminal.ts';
 
 /** The exit code "unknown" of monitoring plug-ins. */
 const COULD_NOT_CHECK = 3;
 
 export const isHelp = (word: string): boolean => word === '--help' || word === '-h';
-
-/** Returns the process's terminal. It drops messages that cannot be written, as on a full disk or to a closed pipe. */
-export function openTerminal(): Terminal {
-  process.stderr.on('error', () => undefined);
-  return new Terminal(process);
-}
 
 /** Runs a command or prints its help, and returns the exit code. */
 export async function runCommand(

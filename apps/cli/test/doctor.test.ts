@@ -2,11 +2,13 @@ import { expect, it } from 'vitest';
 import { FLAGS } from '../src/commands/doctor/command.ts';
 import { doctorOptionsOf } from '../src/commands/doctor/doctor.ts';
 import { parseFlags } from '../src/flags/flag.ts';
+import { Terminal } from '../src/terminal/terminal.ts';
 
-const parse = (line: string) => doctorOptionsOf(parseFlags(FLAGS, line.split(' ')).flags);
+const parse = async (line: string) =>
+  doctorOptionsOf(parseFlags(FLAGS, line.split(' ')).flags, new Terminal({ ...process, env: {} }));
 
-it('takes the connection flags of up, and watches for 15 s to 10 min by default', () => {
-  expect(parse('--connect a:2181 --tap --admin-port 0')).toEqual({
+it('takes the connection flags of up, and watches for 15 s to 10 min by default', async () => {
+  expect(await parse('--connect a:2181 --tap --admin-port 0')).toEqual({
     connect: 'a:2181',
     tap: true,
     adminPort: 0,
@@ -14,9 +16,9 @@ it('takes the connection flags of up, and watches for 15 s to 10 min by default'
     overtimeMs: 585_000,
   });
   const times = ['60s', '60', '2m'].map(
-    (time) => parse(`--json --for ${time} --connect-config c.yaml`).forMs,
+    async (time) => (await parse(`--json --for ${time} --connect-config c.yaml`)).forMs,
   );
-  expect(times).toEqual([60_000, 60_000, 120_000]);
+  expect(await Promise.all(times)).toEqual([60_000, 60_000, 120_000]);
 });
 
 it.each([
@@ -25,6 +27,6 @@ it.each([
   ['--connect a:2181 --for soon', '--for soon: must be'],
   ['--connect a:2181 --port 1', "Unknown option '--port'"],
   ['--connect a:2181 --admin-port x', '--admin-port x: must be a number'],
-])('refuses %s', (line, message) => {
-  expect(() => parse(line)).toThrow(message);
+])('refuses %s', async (line, message) => {
+  await expect(parse(line)).rejects.toThrow(message);
 });

@@ -18,13 +18,15 @@ export { stagePoint } from './backups/restore/stage-point.ts';
 export { apiError, FaultError, tooLarge } from './base/faults.ts';
 export { namesOf } from './base/mask-pattern.ts';
 export { RIGHTS } from './base/principal.ts';
+export { factsOf, settingsOf } from './connections/find-served.ts';
+export { describeStored, savedFile, savedIn } from './connections/read-saved.ts';
 export { createDemo } from './features/demo/create-demo.ts';
 export { localizeCommon } from './health/engine/localize.ts';
 export { type CheckOptions, checkFiles, repairFiles } from './health/files/check-files.ts';
 export { exitCodeOf, printReport, printSummary } from './health/report/print-report.ts';
 export { runStatus } from './health/report/read-status.ts';
 export type { Report } from './health/report/report.ts';
-export { modeCell, type StatusReport } from './health/report/status-report.ts';
+export { modeCell } from './health/report/status-report.ts';
 export { KNOWN_RULES } from './health/rule-settings.ts';
 export type { RouteRequest } from './http/call-route.ts';
 export type { DashboardOptions } from './main/dashboard-options.ts';
@@ -38,12 +40,13 @@ export {
   connectedEnsemble,
   withWatch,
 } from './source/connection/connected-ensemble.ts';
-export type { CommandConnection } from './source/connection/connection-description.ts';
+export type { CommandConnection, ConnectionDescription } from './source/connection/connection-description.ts';
 export { explainConnection } from './source/connection/explain-connection.ts';
 export { type ResolvedFile, resolveFile } from './source/connection/resolve-ensemble.ts';
 export { discoveringChoice } from './source/ensemble/discovering-choice.ts';
 export { openTunnel } from './source/tunnels/tunnels.ts';
-export { explainFullDisk, openDataFolder } from './storage/state/data-folder.ts';
+export { explainFullDisk, openDataFolder, openFolderCopy } from './storage/state/data-folder.ts';
+export { runningDashboard } from './storage/state/folder-lock.ts';
 export { checkTeam } from './team/check-team.ts';
 export { explainAccess } from './team/explain-access.ts';
 export { readTeamFile } from './team/team-file.ts';

@@ -18,6 +18,9 @@ export const OF_OTHERS: readonly string[] = [
 export const OF_TESTS =
   /^VIVARIUM_(?:[A-Z]+_(?:SEEDS?|STRIDE|RUNS)|ALL_PORTS|APPLICATIONS|BUILT|CHROMIUM|COMPARE_OUTAGE|DAY_HOURS|LANES|MUTATE|PICTURES|RELEASE|SET_UP|SOAK_SECONDS|STORM_FRAMES|SUBJECT|TEST_SCALE|TRACE|WARNINGS|ACTIONLINT|GECKODRIVER|HELM|WEED)$/;
 
+/** Variables that name the ensemble of a command such as `vivarium status`. Servers and dashboards ignore them. */
+const OF_COMMANDS = /^VIVARIUM_(?:CONNECT|CONNECT_CONFIG|URL|ENSEMBLE)$/;
+
 const PREFIX = 'VIVARIUM_';
 
 /**
@@ -27,7 +30,10 @@ const PREFIX = 'VIVARIUM_';
  */
 export function unknownVariable(variable: string, noEffect?: string): string {
   const nearest = nearestVariable(variable);
-  const unknown = `${variable}: unknown setting; the closest match is ${nearest}`;
+  const what = OF_COMMANDS.test(variable)
+    ? 'applies only to commands such as "vivarium status"'
+    : 'unknown setting';
+  const unknown = `${variable}: ${what}; the closest match is ${nearest}`;
   if (noEffect !== undefined && !OF_OTHERS.includes(nearest)) return `${unknown}, which ${noEffect}`;
   return nearest === `${variable}_FILE`
     ? `${variable}: put the secret in a file and set ${nearest} to its path`

@@ -1,9 +1,9 @@
 import type { Readable } from 'node:stream';
 import type { RouteBody, RouteKey, RouteQuery, RouteResponse, UploadResult } from '@vivarium/contract';
-import type { CloseStack } from '@vivarium/platform';
-import { type CommandConnection, FaultError } from '@vivarium/server';
+import { CloseStack } from '@vivarium/platform';
+import type { CommandConnection } from '@vivarium/server';
 import type { Terminal } from '../terminal/terminal.ts';
-import { refusalOf } from './refusal.ts';
+import { rethrow } from './refusal.ts';
 
 type ReadKey = Extract<RouteKey, `GET ${string}`>;
 type WriteKey = Extract<RouteKey, `POST ${string}`>;
@@ -21,13 +21,15 @@ export interface CommandApi {
   isSecret(path: string): boolean;
   /** Says where a job can be approved. */
   jobAddress(job: string): string;
-  undoAdvice(job: string, undo: string): string;
+  undoAdvice(job: string | null, undo: string): string;
 }
 
 export interface TeamAddress {
   readonly url: URL;
   readonly ensemble: string;
   readonly token: string;
+  /** Set if this is the `vivarium up` on the command's data directory. */
+  readonly local?: { readonly dataDir: string; readonly chroot: string };
 }
 
 /** The way to an ensemble. */
@@ -35,6 +37,14 @@ export type Target = { readonly connection: CommandConnection } | TeamAddress;
 
 export interface CommandOptions {
   readonly via: Target;
+  /**
+   * Decides how a direct connection is opened, unless a running `vivarium up` has the same one.
+   * - `write`, the default, locks the data directory and stores records in it.
+   * - `read` works on a temporary copy of the directory's settings.
+   * - `observe` is like `read`, but watches the ensemble as a dashboard does, even without a session.
+   * - `dashboard` fails, because only a running dashboard can do the work.
+   */
+  readonly access?: 'write' | 'read' | 'observe' | 'dashboard';
   /** Prints a line of the report. */
   readonly print: (line: string) => void;
   /** Prints a line that is not part of the report, and so also accompanies JSON. */
@@ -53,11 +63,16 @@ export function inTerminal(via: Target, terminal: Terminal, isJson = false): Com
 /** Connects. Only a direct connection loads the dashboard's services. @throws StartError, ConfigError */
 export async function openApi(options: CommandOptions, stack: CloseStack): Promise<CommandApi> {
   const { via } = options;
-  if ('url' in via) return (await import('./http-api.ts')).httpApi(via);
+  if ('url' in via) return (await import('./http-api.ts')).httpApi(via, options.signal, stack);
   return (await import('./direct-api.ts')).connectDirectly(via.connection, options, stack);
 }
 
-/** Rethrows a refusal of the API as a message for the operator. */
-export function rethrow(error: unknown, below?: readonly string[]): never {
-  throw error instanceof FaultError ? refusalOf(error.fault, below) : error;
+/** Connects, runs `work`, and closes the connection. A refusal of the API becomes a message for the operator. */
+export function withApi<Result>(
+  options: CommandOptions,
+  work: (api: CommandApi) => Promise<Result>,
+): Promise<Result> {
+  return CloseStack.run(async (stack) => work(await openApi(options, stack))).catch(rethrow);
 }
+
+export { rethrow };

@@ -4,7 +4,8 @@ import { isSecret } from '@vivarium/applications';
 import { parseObject } from '@vivarium/base';
 import { type Fault, UPLOAD_TYPE } from '@vivarium/contract';
 import { StartError } from '@vivarium/host';
-import { outgoingFetch } from '@vivarium/platform';
+import { movedPath } from '@vivarium/jute';
+import { type CloseStack, outgoingFetch } from '@vivarium/platform';
 import { FaultError } from '@vivarium/server';
 import type { CommandApi, TeamAddress } from './command-api.ts';
 import { typedCalls } from './typed-calls.ts';
@@ -16,18 +17,35 @@ const RESPONSE_MS = 660_000;
 const READ_MS = 120_000;
 const TRANSIENT_STATUS: readonly number[] = [429, 502, 503, 504];
 
-/** Calls the routes of an ensemble on a team server. A request that writes is never repeated. */
-export function httpApi({ url, ensemble, token }: TeamAddress): CommandApi {
+/**
+ * Calls the routes of an ensemble on a team server, or on a running `vivarium up`. A request that writes is never repeated.
+ * @param stop ends reads, except those with which an interrupted command finds out what its job has changed
+ * @param stack ends all open requests when it closes
+ */
+export function httpApi(
+  { url, ensemble, token, local }: TeamAddress,
+  stop?: AbortSignal,
+  stack?: CloseStack,
+): CommandApi {
+  const closed = new AbortController();
+  stack?.defer(() => closed.abort());
+  const check =
+    local === undefined ? 'Check --url' : `Check that "vivarium up" is running on ${local.dataDir}`;
+  const stopOf = (key: string): AbortSignal =>
+    stop !== undefined && key.startsWith('GET') && !key.includes('/jobs/')
+      ? AbortSignal.any([stop, closed.signal])
+      : closed.signal;
   const base = url.origin + url.pathname.replace(/\/+$/, '');
   const name = encodeURIComponent(ensemble);
   let hasResponded = false;
   const attempt = (key: string, query: object, init: RequestInit): Promise<Response | Error> => {
     const [method = '', path = ''] = key.split(' /api');
-    const address = new URL(`${base}/api/c/${name}${path}`);
+    const address = new URL(`${base}/api${path.startsWith('/server/') ? '' : `/c/${name}`}${path}`);
     for (const [field, value] of Object.entries(query))
       if (value !== undefined) address.searchParams.set(field, value);
     const headers = { ...init.headers, authorization: `Bearer ${token}` };
-    const signal = AbortSignal.timeout(method === 'GET' && path !== '/jobs/file' ? READ_MS : RESPONSE_MS);
+    const timeout = AbortSignal.timeout(method === 'GET' && path !== '/jobs/file' ? READ_MS : RESPONSE_MS);
+    const signal = AbortSignal.any([timeout, stopOf(key)]);
     // A redirect usually leads to a sign-in page, and must not get the token or the file.
     return outgoingFetch(address, { ...init, method, headers, signal }).catch((error: Error) => error);
   };
@@ -37,20 +55,26 @@ export function httpApi({ url, ensemble, token }: TeamAddress): CommandApi {
     for (;;) {
       const response = await attempt(key, query, init);
       const isLost = response instanceof Error;
+      if (isLost) stopOf(key).throwIfAborted();
       const isTransient = isLost ? hasResponded : TRANSIENT_STATUS.includes(response.status);
       if (isTransient && performance.now() < untilMs) {
         if (!isLost) await response.body?.cancel();
-        await delay(RETRY_PAUSE_MS);
+        await delay(RETRY_PAUSE_MS, undefined, { signal: stopOf(key) });
         continue;
       }
       if (isLost) {
         const { message } = (response.cause ?? response) as Error;
-        const advice = hasResponded ? `Check ${base}/c/${name}/jobs for the result` : 'Check --url';
+        const advice = hasResponded ? `Check ${base}/c/${name}/jobs for the result` : check;
         throw new StartError(`no response from ${base}: ${message}. ${advice}`);
       }
+      const isFirst = !hasResponded;
       hasResponded = true;
       if (response.ok) return response;
-      throw await errorOf(response, base, ensemble);
+      const error = await errorOf(response, base, ensemble);
+      // Only this route tells a wrong ensemble from another refusal.
+      if (isFirst && error instanceof FaultError && [403, 404].includes(response.status))
+        await send('GET /api/guard');
+      throw error;
     }
   };
   const jobAddress = (job: string): string => `${base}/c/${name}/jobs/${job}`;
@@ -65,10 +89,10 @@ export function httpApi({ url, ensemble, token }: TeamAddress): CommandApi {
     }),
     download: async (key, query) => Readable.from((await send(key, query as object)).body ?? []),
     pause: (_job, ms) => delay(ms),
-    isSecret,
+    isSecret: (path) => isSecret(path) || isSecret(movedPath(path, '/', local?.chroot || '/')),
     jobAddress,
     undoAdvice: (job, undo) =>
-      `To undo this, click Undo at ${jobAddress(job)}, or send the ID ${undo} to POST ${base}/api/c/${name}/undo.`,
+      `To undo this, click Undo at ${job === null ? `${base}/c/${name}/activity` : jobAddress(job)}${local ? '' : `, or send the ID ${undo} to POST ${base}/api/c/${name}/undo`}.`,
   };
 }
 
@@ -85,7 +109,7 @@ async function errorOf(response: Response, base: string, ensemble: string): Prom
     );
   if (
     (status === 403 || status === 404) &&
-    /\/(guard|maintenance)$/.test(response.url) &&
+    response.url.endsWith('/guard') &&
     !['unlock', 'edit'].includes((body as Partial<Fault>).details?.right ?? '')
   )
     return new StartError(`${base} has no ensemble "${ensemble}" that this token may view. Check --ensemble`);

@@ -1,6 +1,7 @@
 import type { Fault } from '@vivarium/contract';
 import { printable, StartError } from '@vivarium/host';
 import { adviceOf } from './confirm-by-flags.ts';
+import { FaultError } from '@vivarium/server';
 
 /** The next step in a terminal, where it differs from that on the page. */
 function nextStepOf({ code, about, details = {}, confirmations = [], next }: Fault): string {
@@ -44,4 +45,9 @@ export function refusalOf(fault: Fault, below: readonly string[] = []): StartErr
   return new StartError(
     printable(`${meaningOf(fault)}${causeOf(fault, below)} ${nextStepOf(fault)}`.trimEnd()),
   );
+}
+
+/** Rethrows a refusal of the API as a message for the operator. */
+export function rethrow(error: unknown, below?: readonly string[]): never {
+  throw error instanceof FaultError ? refusalOf(error.fault, below) : error;
 }

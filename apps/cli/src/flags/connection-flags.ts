@@ -10,6 +10,7 @@ import {
   TYPED_CACHE,
   tunnelOf,
   WATCH_FLAGS,
+  type WatchOverrides,
 } from '@vivarium/config';
 import { omitUnset } from '@vivarium/platform';
 import type { CommandConnection } from '@vivarium/server';
@@ -66,11 +67,6 @@ export function connectionOf(flags: ConnectionValues): CommandConnection | null 
     throw new UsageError('--connect cannot be combined with --connect-config');
   if (file === undefined && ensemble !== null) throw new UsageError('--ensemble requires --connect-config');
   if (connect !== undefined) checkServers('--connect', connect);
-  const given: Readonly<Record<string, unknown>> = flags;
-  const watch = WATCH_FLAGS.map(({ key, name, kind }) => [
-    key,
-    kind === 'disable' && given[name] ? false : given[name],
-  ]);
   return omitUnset<CommandConnection>({
     connect,
     connectConfig: file === undefined ? null : { file, ensemble },
@@ -78,21 +74,17 @@ export function connectionOf(flags: ConnectionValues): CommandConnection | null 
     kerberos: kerberosOf(flags),
     name: flags.name,
     ...routeOf(flags, (connect ?? file) !== undefined),
-    ...Object.fromEntries(watch),
+    ...watchOf(flags),
   });
 }
 
-/** Like `connectionOf`, but rejects the options of a connection if no servers are named. */
-export function optionalConnection(flags: ConnectionValues): CommandConnection | null {
-  const connection = connectionOf(flags);
-  if (connection === null && firstGiven(CONNECTION_FLAGS, flags) !== undefined) noEnsemble();
-  return connection;
-}
-
-export function noEnsemble(): never {
-  throw new UsageError(
-    'specify the ensemble with --connect HOST:PORT,… or --connect-config FILE, or with --kube NAMESPACE/NAME',
-  );
+export function watchOf(flags: ConnectionValues): WatchOverrides {
+  const given: Readonly<Record<string, unknown>> = flags;
+  const watch = WATCH_FLAGS.map(({ key, name, kind }) => [
+    key,
+    kind === 'disable' && given[name] ? false : given[name],
+  ]);
+  return omitUnset<WatchOverrides>(Object.fromEntries(watch));
 }
 
 /** @param hasServers whether other flags name the servers */

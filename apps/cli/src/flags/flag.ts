@@ -1,4 +1,6 @@
 import { parseArgs } from 'node:util';
+import { hasCode } from '@vivarium/platform';
+import { nearest } from './nearest.ts';
 import { UsageError } from './usage-error.ts';
 
 /** A command-line flag. Parsing, `--help` and the reference all come from this declaration. */
@@ -45,7 +47,7 @@ export function under<const Declared extends Flags>(heading: string, flags: Decl
 }
 
 /** Returns the name of the first of `flags` that was given. */
-export function firstGiven(flags: Flags, values: Readonly<Record<string, unknown>>): string | undefined {
+export function firstGiven(flags: object, values: Readonly<Record<string, unknown>>): string | undefined {
   return Object.keys(flags).find((name) => values[name] !== undefined);
 }
 
@@ -70,8 +72,22 @@ export function parseFlags<Declared extends Flags>(
     });
     return { flags: Object.fromEntries(entries), operands: positionals };
   } catch (error) {
-    throw new UsageError((error as Error).message);
+    if (!hasCode(error, 'ERR_PARSE_ARGS_UNKNOWN_OPTION')) throw new UsageError((error as Error).message);
+    const { tokens } = parseArgs({ args: [...args], options, strict: false, tokens: true });
+    const unknown = tokens.find((token) => token.kind === 'option' && !Object.hasOwn(options, token.name));
+    throw unknownFlag(args[unknown?.index ?? 0] ?? '', declared);
   }
+}
+
+/** Returns the error for a word that is none of the flags. It leaves out the word's value, which may be a secret. */
+export function unknownFlag(word: string, declared: Flags): UsageError {
+  const [typed = ''] = word.split('=');
+  const names = Object.keys(declared).map(spelling);
+  // zkCli.sh and other clients call the connect string "server".
+  const meant = nearest(/^-+servers?$/.test(typed) && !('-server' in declared) ? 'connect' : typed, names);
+  return new UsageError(
+    `Unknown option '${typed}'. ${meant ? `Did you mean ${meant}?` : 'Use --help to list the options'}`,
+  );
 }
 
 function converted(name: string, { choices, parse }: Flag, text: string): unknown {

@@ -1,39 +1,143 @@
-import type { Target } from '../client/command-api.ts';
-import { CONNECTION_FLAGS, optionalConnection } from './connection-flags.ts';
-import { type FlagValues, under } from './flag.ts';
+import { resolve } from 'node:path';
+import { withoutPasswords } from '@vivarium/config';
+import { DEFAULT_DATA_DIR } from '@vivarium/platform';
+import type { CommandConnection } from '@vivarium/server';
+import type { Target, TeamAddress } from '../client/command-api.ts';
+import type { Terminal } from '../terminal/terminal.ts';
+import { CONNECTION_FLAGS, connectionOf, SERVER_FLAGS, watchOf } from './connection-flags.ts';
+import { type FlagValues, firstGiven, under } from './flag.ts';
 import { UsageError } from './usage-error.ts';
 
-/** The flags of a command that calls the API, either of a team server or in its own process. */
-export const TARGET_FLAGS = {
-  ...under('Connection options', {
-    url: { value: 'URL', help: 'use a team server, with --ensemble and the token in VIVARIUM_TOKEN' },
-    data: { value: 'DIR', help: 'directory for the audit log and undo record (default: .vivarium)' },
-  }),
-  ...CONNECTION_FLAGS,
+const NAMING_FLAGS = under('Connection options', {
+  url: { value: 'URL', help: 'use a team server, with --ensemble and the token in VIVARIUM_TOKEN' },
+  ensemble: {
+    value: 'NAME',
+    help: 'the ensemble on that server, or in the file of --connect-config; alone, a connection that is saved in the dashboard',
+  },
+  data: {
+    value: 'DIR',
+    help: 'data directory with the saved connections, the audit log and the undo records (default: .vivarium)',
+  },
+});
+
+/** The flags with which every command names an ensemble. */
+export const TARGET_FLAGS = { ...NAMING_FLAGS, ...CONNECTION_FLAGS, ensemble: NAMING_FLAGS.ensemble };
+
+/** The same, for a command that cannot use a team server. */
+export const DIRECT_FLAGS = {
+  ...TARGET_FLAGS,
+  url: { ...NAMING_FLAGS.url, help: 'not supported, because this command needs a direct connection' },
+  ensemble: {
+    ...NAMING_FLAGS.ensemble,
+    help: 'the ensemble in the file of --connect-config; alone, a connection that is saved in the dashboard',
+  },
 };
 
-/** @throws UsageError */
-export function targetOf(flags: FlagValues<typeof TARGET_FLAGS>): Target {
-  const { url, data, ensemble, ...direct } = flags;
-  const connection = optionalConnection(url === undefined ? flags : direct);
-  if (url !== undefined && (connection !== null || data !== undefined))
-    throw new UsageError('--url cannot be combined with --data or a direct connection');
-  if (url !== undefined) return teamAddress(url, ensemble);
-  if (connection === null)
-    throw new UsageError(
-      'specify the ensemble with --connect HOST:PORT,…, or with --url URL and --ensemble NAME',
-    );
-  return { connection: data === undefined ? connection : { ...connection, dataDir: data } };
+export type TargetValues = FlagValues<typeof TARGET_FLAGS>;
+
+/** The variables that stand in for the flags. */
+const VARIABLES = {
+  connect: 'VIVARIUM_CONNECT',
+  'connect-config': 'VIVARIUM_CONNECT_CONFIG',
+  url: 'VIVARIUM_URL',
+  ensemble: 'VIVARIUM_ENSEMBLE',
+} as const;
+
+const DIRECT_WAYS = '--connect HOST:PORT,…, --connect-config FILE or --kube NAMESPACE/NAME';
+
+export const namesEnsemble = (flags: TargetValues): boolean =>
+  (firstGiven(VARIABLES, flags) ?? flags.kube) !== undefined;
+
+/** Adds the environment's variables if no flag names an ensemble, and says so on standard error. */
+export function withEnvironment<Values extends TargetValues>(
+  flags: Values,
+  { streams, notify }: Terminal,
+): Values {
+  if (namesEnsemble(flags)) return flags;
+  const set = Object.entries(VARIABLES).flatMap(([flag, variable]) => {
+    const value = streams.env[variable]?.trim();
+    return value ? [{ flag, variable, value }] : [];
+  });
+  if (set.length === 0) return flags;
+  const shown = set.map(
+    ({ flag, value }) =>
+      `--${flag} ${withoutPasswords(value).replace(/\/\/.*@|\?.*/, (part) => (part.startsWith('?') ? '' : '//'))}`,
+  );
+  notify(`Using ${shown.join(' ')} from ${set.map(({ variable }) => variable).join(' and ')}`);
+  return { ...flags, ...Object.fromEntries(set.map(({ flag, value }) => [flag, value])) };
 }
 
-function teamAddress(typed: string, ensemble: string | undefined): Target {
+/** Returns the ensemble that the flags name, or else the environment. @throws UsageError, ConfigError, StartError */
+export async function targetOf(given: TargetValues, terminal: Terminal): Promise<Target> {
+  const flags = withEnvironment(given, terminal);
+  if (flags.url !== undefined) return teamAddress(flags.url, flags, terminal);
+  const name = savedNameOf(flags);
+  const served =
+    name === null
+      ? null
+      : (await (await import('../client/running-up.ts')).findInUp(dataDirOf(flags), { name }))?.address;
+  return served ?? { connection: await directOf(flags, terminal, ', with --url URL and --ensemble NAME') };
+}
+
+/** Like `targetOf`, for a command that needs a direct connection. */
+export function directTargetOf(given: TargetValues, terminal: Terminal): Promise<CommandConnection> {
+  return directOf(withEnvironment(given, terminal), terminal, '');
+}
+
+async function directOf(
+  flags: TargetValues,
+  terminal: Terminal,
+  otherWays: string,
+): Promise<CommandConnection> {
+  if (flags.url !== undefined)
+    throw new UsageError(
+      `this command needs a direct connection, so it cannot use --url. Specify the servers with ${DIRECT_WAYS}`,
+    );
+  const name = savedNameOf(flags);
+  const dataDir = dataDirOf(flags);
+  const connection =
+    name === null
+      ? connectionOf(flags)
+      : {
+          ...watchOf(flags),
+          saved: await (await import('../client/saved-connection.ts')).savedConnection(
+            dataDir,
+            name,
+            terminal,
+          ),
+        };
+  if (connection === null)
+    throw new UsageError(
+      `specify the ensemble with ${DIRECT_WAYS}${otherWays}, or name a saved connection with --ensemble NAME`,
+    );
+  return flags.data === undefined ? connection : { ...connection, dataDir };
+}
+
+const dataDirOf = ({ data = DEFAULT_DATA_DIR }: TargetValues): string => resolve(data);
+
+/** Returns the name of a saved connection, which is what `--ensemble` means if nothing else names servers. */
+function savedNameOf({ ensemble, ...others }: TargetValues): string | null {
+  if (ensemble === undefined || namesEnsemble(others)) return null;
+  const stray = firstGiven({ ...SERVER_FLAGS, name: CONNECTION_FLAGS.name }, others);
+  if (stray !== undefined)
+    throw new UsageError(`--${stray} cannot be combined with a saved connection, which has its own settings`);
+  return ensemble;
+}
+
+function teamAddress(
+  typed: string,
+  { ensemble, data, ...others }: TargetValues,
+  { streams }: Terminal,
+): TeamAddress {
+  if ((data ?? firstGiven(CONNECTION_FLAGS, others)) !== undefined)
+    throw new UsageError('--url cannot be combined with --data or a direct connection');
   const url = URL.parse(typed);
   if (url === null || !/^https?:$/.test(url.protocol) || url.username + url.password + url.search !== '')
     throw new UsageError(
       "--url: must be the server's address without credentials, such as https://zk.example.com",
     );
   if (!ensemble) throw new UsageError('--url requires --ensemble NAME');
-  const token = process.env.VIVARIUM_TOKEN?.trim() ?? '';
+  const token = streams.env.VIVARIUM_TOKEN?.trim() ?? '';
   if (!/^[!-~]+$/.test(token))
     throw new UsageError('--url requires a token in VIVARIUM_TOKEN. Create one with "vivarium token add"');
   return { url, ensemble, token };

@@ -26,7 +26,6 @@ export async function servePage(
 }
 
 /** Returns a function that prints a line. At a terminal, a URL in the line is shown in bold. */
-export function urlPrinter({ streams, write }: Terminal): (line: string) => void {
-  const isPlain = !streams.stdout.isTTY || streams.env.NO_COLOR !== undefined;
-  return (line) => write(`${isPlain ? line : line.replace(/http:\S+$/, '\u001b[1m$&\u001b[22m')}\n`);
+export function urlPrinter({ paint, write }: Terminal): (line: string) => void {
+  return (line) => write(`${line.replace(/http:\S+$/, (url) => paint('bold', url))}\n`);
 }

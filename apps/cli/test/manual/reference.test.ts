@@ -8,10 +8,19 @@ import { TARGET_FLAGS } from '../../src/flags/target-flags.ts';
 
 const VARIABLES: readonly (readonly [name: string, fallback: string, meaning: string])[] = [
   ['VIVARIUM_PROXY_PASSWORD', 'none', 'Password for the user in `--proxy socks5://USER@HOST:PORT`.'],
-  ['VIVARIUM_TOKEN', 'none', 'Token for `--url` in `vivarium import` and `vivarium export`.'],
+  [
+    'VIVARIUM_CONNECT',
+    'none',
+    'Stands in for `--connect` if no flag [names an ensemble](../guide/connecting.md#name-an-ensemble-in-a-command).',
+  ],
+  ['VIVARIUM_CONNECT_CONFIG', 'none', 'The same for `--connect-config`.'],
+  ['VIVARIUM_URL', 'none', 'The same for `--url`.'],
+  ['VIVARIUM_ENSEMBLE', 'none', 'The same for `--ensemble`.'],
+  ['VIVARIUM_TOKEN', 'none', 'Token for `--url`.'],
+  ['TERM', "the terminal's", 'The value `dumb` disables colors.'],
   ['SSH_ASKPASS', 'not set', 'Program that `ssh` uses to ask for a password if `--ssh` has no terminal.'],
   ['VIVARIUM_CLI_HISTORY', '`~/.vivarium_cli_history`', 'History file for `vivarium cli`.'],
-  ['NO_COLOR', 'not set', 'Disables colors in `vivarium up` and `vivarium open`.'],
+  ['NO_COLOR', 'not set', 'Disables colors.'],
   ['KUBERNETES_SERVICE_HOST', 'set in a pod', 'In the image, it adapts the advice on `localhost` and logs.'],
   ['UV_THREADPOOL_SIZE', '28', 'Number of threads that Node.js uses for file operations.'],
   ['CLIENT_JVMFLAGS', 'none', 'Apache client settings for `vivarium cli`, as `-Dkey=value`.'],
@@ -68,8 +77,8 @@ it('lists the commands in docs/reference/commands.md; renew it with --update', a
       const [shared, own] = [flags.filter(isShared), flags.filter((flag) => !isShared(flag))];
       const listed = shared.map(([flag]) => `\`--${flag}\``).join(', ');
       const link = '[connection and monitoring options](#connection-and-monitoring-options)';
-      const isAll = shared.length === Object.keys(TARGET_FLAGS).length;
-      const further = isAll ? `It also takes all ${link}.` : `It also takes these ${link}: ${listed}.`;
+      const isAll = Object.keys(TARGET_FLAGS).every((flag) => flag in (command.flags ?? {}));
+      const further = isAll ? `It also takes the shared ${link}.` : `It also takes these ${link}: ${listed}.`;
       const help = helpOf({ ...command, flags: Object.fromEntries(own) });
       return `\n## vivarium ${name}\n${block(help)}${shared.length > 0 ? `\n${further}\n` : ''}`;
     }),

@@ -49,6 +49,8 @@ export class SignInSecrets {
   readonly #program: (token: string) => Principal | null;
   readonly #tickets = new Map<string, { readonly session: string; readonly untilMs: number }>();
   readonly #nowMs: () => number;
+  /** Owners of the tokens that last as long as this process. */
+  readonly #ownTokens = new Map<string, Principal>();
   #serial = 0;
 
   constructor(nowMs: () => number, { times, program }: SecretsOptions = {}) {
@@ -63,6 +65,13 @@ export class SignInSecrets {
     for (const [old, { untilMs }] of this.#tokens) if (untilMs <= nowMs) this.#spend(old);
     const token = randomSecret();
     this.#tokens.set(hashSecret(token), { rights: [...rights], untilMs: nowMs + TOKEN_MS });
+    return token;
+  }
+
+  /** Creates an API token that is never stored, and so ends with this process. */
+  newProcessToken(principal: Principal): string {
+    const token = API_TOKEN_BEGIN + randomSecret();
+    this.#ownTokens.set(hashSecret(token), principal);
     return token;
   }
 
@@ -94,7 +103,8 @@ export class SignInSecrets {
    */
   session(secret: string | undefined): Principal | null {
     if (secret === undefined) return null;
-    return isApiToken(secret) ? this.#program(secret) : (this.details(secret)?.principal ?? null);
+    if (isApiToken(secret)) return this.#ownTokens.get(hashSecret(secret)) ?? this.#program(secret);
+    return this.details(secret)?.principal ?? null;
   }
 
   /** Returns the session with this secret, including when it expires; null if there is no such session. */

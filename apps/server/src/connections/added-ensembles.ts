@@ -1,4 +1,3 @@
-import { join } from 'node:path';
 import { ConfigError, type DeclaredBackups, isProdTag } from '@vivarium/config';
 import type {
   AddEnsembleBody,
@@ -8,7 +7,6 @@ import type {
   SavedConnection,
   SwitchEnsembleBody,
 } from '@vivarium/contract';
-import { SAVED_CONNECTIONS } from '@vivarium/platform';
 import { NO_BACKUPS } from '../backups/backup-settings.ts';
 import { adoptBackups, backupsDirIn, carrySchedule, describeBackups } from '../backups/connection-backups.ts';
 import { apiError } from '../base/faults.ts';
@@ -19,7 +17,7 @@ import { isTunnelFailure } from '../source/tunnels/faults.ts';
 import { kubeChoices } from '../source/tunnels/kube-choices.ts';
 import { kubeLogins } from '../source/tunnels/kube-logins.ts';
 import type { TunnelCaller } from '../source/tunnels/tunnels.ts';
-import { SharedList } from '../storage/files/shared-list.ts';
+import type { SharedList } from '../storage/files/shared-list.ts';
 import { readableName } from '../storage/state/ensemble-state.ts';
 import { KnownEnsembles } from '../storage/state/known-ensembles.ts';
 import { leadsToTreeOf, nameConnection, type OpenedState, twinFolders } from '../storage/state/open-state.ts';
@@ -27,15 +25,15 @@ import type { TreeObservation } from '../storage/state/tree-facts.ts';
 import { connectsAlike, defaultTitle, newRecipients, readForm, withSavedSecrets } from './connection-form.ts';
 import type { ConnectionHost, HostOutput } from './connection-host.ts';
 import { connectionYaml } from './connection-yaml.ts';
-import { describeSaved } from './describe-saved.ts';
 import { FormMistake } from './form-mistake.ts';
 import { describePasted } from './pasted-text.ts';
+import { describeStored, savedFile, savedIn } from './read-saved.ts';
 import {
   type ConnectionSettings,
   recordsNameOf,
   type StoredConnection,
   storageOf,
-  storedConnection,
+  type storedConnection,
   withoutSecrets,
 } from './stored-connection.ts';
 import { tryConnection } from './try-connection.ts';
@@ -78,7 +76,7 @@ export class AddedEnsembles {
   constructor(server: ConnectionHost, page: HostOutput) {
     this.#server = server;
     this.#page = page;
-    this.#file = new SharedList(join(page.dataDir, SAVED_CONNECTIONS), storedConnection, false);
+    this.#file = savedFile(page.dataDir);
   }
 
   /** Opens all saved connections, whether their servers answer or not. */
@@ -362,9 +360,7 @@ export class AddedEnsembles {
 
   async #open(stored: StoredConnection, caller: TunnelCaller): Promise<void> {
     const { name } = stored;
-    const description = await describeSaved(stored, [this.#server.port]);
-    if (description === null) throw new ConfigError(`${stored.connect} has no allowed address`);
-    const external = await declaredEnsemble({ ...description, name: recordsNameOf(stored) }, caller);
+    const external = await declaredEnsemble(await describeStored(stored, [this.#server.port]), caller);
     await this.#server.serveSaved(external, {
       isRestart: this.#opened.has(name),
       beforeServing: (opened) => this.#takeEarlierBackups(opened),
@@ -406,9 +402,8 @@ export class AddedEnsembles {
     };
   }
 
-  /** Earlier releases stored no options and used no AdminServer, so it must not get their login without an edit. */
   get #entries(): StoredConnection[] {
-    return this.#file.usableEntries().map((stored) => ({ options: { adminPort: 0 }, ...stored }));
+    return savedIn(this.#file);
   }
 
   /** @throws NOT_FOUND */

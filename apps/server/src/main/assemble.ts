@@ -1,6 +1,7 @@
 import { TXN_BUCKETS_KEPT } from '@vivarium/contract';
 import type { CloseStack } from '@vivarium/platform';
 import type { HealthEngine } from '../health/engine/engine.ts';
+import { statusReader } from '../health/report/read-status.ts';
 import { RequestMeter } from '../http/metrics/request-meter.ts';
 import { capabilitiesOf } from '../source/source.ts';
 import type { PageState } from '../stream/hub.ts';
@@ -29,6 +30,7 @@ export async function assembleServices(
     ...deps,
     pageState: pageStateReader(core.context, shared, deps),
     shells: stack.use(new ShellSessions(deps)),
+    readStatus: statusReader(deps.clients),
     requests: new RequestMeter(),
   };
 }

@@ -30,6 +30,8 @@ export interface CoreOptions extends WriteServiceOptions {
   /** Safeguards that apply although there is no team. */
   readonly fileGuards?: FileGuards | undefined;
   readonly tag?: string | undefined;
+  /** See `ServedConnection.declaredSettings`. */
+  readonly declaredSettings?: readonly string[];
   readonly log: (text: string) => void;
 }
 
@@ -84,6 +86,7 @@ export async function openCore(options: CoreOptions, shared: SharedServices, sta
     clients: source.writer.clients,
     fourLetter: source.sessions.fourLetter,
     ...openClientViews(context, openSessions(context, guard.writes, readers), readers.applications),
+    declaredSettings: options.declaredSettings ?? [],
     separate: options.separate ?? null,
     storage: folderMeter(dataDir),
   };

@@ -1,10 +1,10 @@
 // A command that connects directly calls the dashboard's routes in its own process, so its writes have the same checks,
 // audit records and undo. The services of a route start when the command first calls it.
-import { userInfo } from 'node:os';
 import { setTimeout as delay } from 'node:timers/promises';
 import { ROUTES, type RouteKey } from '@vivarium/contract';
 import { StartError } from '@vivarium/host';
 import type { CloseStack } from '@vivarium/platform';
+import { terminalAuthor } from '../auth/login/change-authors.ts';
 import { NO_BACKUPS } from '../backups/backup-settings.ts';
 import type { Author } from '../base/author.ts';
 import { RIGHTS } from '../base/principal.ts';
@@ -58,7 +58,7 @@ export async function openInProcess(
 ) {
   const parts = await connect(external, options, stack);
   const { core } = parts;
-  const author: Author = { who: `terminal:${userInfo().username}`, rights: RIGHTS, from: 'terminal' };
+  const author: Author = { ...terminalAuthor(), rights: RIGHTS };
   const opened = new Map<string, Promise<Routes>>();
   const { safeMode } = core.writes;
   return {

@@ -5,7 +5,9 @@ import { isInvalidKeep, loadAlerts, unreadVariables, widenedPath } from '@vivari
 import type { Right } from '@vivarium/contract';
 import { EmbeddedEnsemble, lineLogger } from '@vivarium/host';
 import { CloseStack, DEFAULT_DATA_DIR, durabilityWarning, isPortTaken } from '@vivarium/platform';
+import { terminalAuthor } from '../auth/login/change-authors.ts';
 import { withFlags } from '../backups/backup-settings.ts';
+import { RIGHTS } from '../base/principal.ts';
 import { KNOWN_RULES, unusedRules } from '../health/rule-settings.ts';
 import { type ConnectedEnsemble, connectedEnsemble } from '../source/connection/connected-ensemble.ts';
 import { embeddedWatch } from '../source/ensemble/settings/watch-settings.ts';
@@ -140,7 +142,8 @@ async function start(
   const opening = server.added?.start();
   // Not earlier: a file that stops the start is named by the error.
   server.shared.fileNotices.follow(({ message }) => print(message));
-  await lock.serves(`http://127.0.0.1:${server.port}`);
+  const token = server.shared.secrets.newProcessToken({ who: terminalAuthor().who, rights: RIGHTS });
+  await lock.serves(`http://127.0.0.1:${server.port}`, token);
   const url = server.newUrl();
   const early = setTimeout(() => print(`Vivarium is at ${url}`), SLOW_START_MS);
   await ensemble?.start().finally(() => clearTimeout(early));

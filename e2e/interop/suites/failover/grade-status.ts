@@ -1,4 +1,4 @@
-import type { StatusReport } from '@vivarium/server';
+import type { StatusReport } from '@vivarium/contract';
 import type { Finished } from '../../../harness/index.ts';
 import { type Flaw, needless, type Reading, wrong } from './reading.ts';
 import {

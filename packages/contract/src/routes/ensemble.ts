@@ -1,10 +1,13 @@
 import { canaryBody, controlBody, controlResult, membersBody, membersView } from '../ensemble/control.ts';
 import { standingView } from '../ensemble/ensemble.ts';
+import { statusReport } from '../ensemble/status-report.ts';
 import { failoverQuery, failoverView } from '../failover/failover.ts';
 import type { RouteTable } from './route.ts';
 
 /** Recorded elections, and actions on members. */
 export const ensembleRoutes = {
+  // Polls the members anew, as `vivarium status` does with a direct connection.
+  'GET /api/ensemble/status': { right: 'view', response: statusReport, timeout: 'patient' },
   'GET /api/ensemble/failover': { right: 'view', query: failoverQuery, response: failoverView },
   'POST /api/ensemble/control': {
     right: 'operate',

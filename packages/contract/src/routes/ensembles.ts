@@ -14,6 +14,7 @@ import {
   savedConnection,
   switchEnsembleBody,
 } from '../connections/ensembles.ts';
+import { findServedBody, findServedResult } from '../connections/served-ensemble.ts';
 import type { RouteTable } from './route.ts';
 
 /** The server's ensembles. If it was started with `vivarium up`, the page can make and change connections. */
@@ -25,6 +26,12 @@ export const ensemblesRoutes = {
   },
   // Each ensemble's chart data for the last hour.
   'GET /api/server/ensembles/hours': { right: 'view', response: ensembleHours },
+  // For a command that runs beside `vivarium up`.
+  'POST /api/server/ensembles/find': {
+    right: 'connections',
+    body: findServedBody,
+    response: findServedResult,
+  },
   'POST /api/server/ensembles/read': {
     right: 'connections',
     body: readConnectionBody,

@@ -6,6 +6,7 @@ export const FLAGS = {
 } as const;
 
 export const ACCESS: Declaration = {
+  group: 'team',
   summary: "explain a user's permissions on a team server",
   usage: ['access explain USER [PERMISSION] [ENSEMBLE] [PATH] --config FILE'],
   description: `Explains why a user is allowed or denied an action, showing the matching name or group, line, role and path.
@@ -16,6 +17,9 @@ Without PERMISSION, it lists the user's permissions. The Access page shows the s
                   unlock, reveal, audit, admin, backup
   ENSEMBLE        ensemble name (default: the first in FILE)`,
   flags: FLAGS,
-  notes: `Exit code: 0 if allowed, 1 otherwise.`,
+  exitCodes: `0 if allowed, 1 otherwise.`,
   syntax: 'operands',
+  examples: {
+    'Explain whether a user may edit a path': 'access explain ada edit prod /app --config vivarium.yaml',
+  },
 };

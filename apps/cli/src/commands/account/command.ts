@@ -7,6 +7,7 @@ export const FLAGS = {
 } as const;
 
 export const ACCOUNT: Declaration = {
+  group: 'team',
   summary: "manage a team server's local accounts",
   usage: [
     'account add NAME       add an account, named local:NAME in "access:"',
@@ -19,4 +20,7 @@ within a second. "add" and "password" prompt for the password or read it from st
 print a single-use link, valid for 3 days, where the user can set one.`,
   flags: FLAGS,
   syntax: 'operands',
+  examples: {
+    'Invite a user': 'account add ada --link',
+  },
 };

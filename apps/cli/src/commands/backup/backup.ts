@@ -3,7 +3,8 @@ import { printable } from '@vivarium/host';
 import { type BackupList, type BackupOutcome, backUpOnce, listBackups } from '@vivarium/server';
 import { backupsOf } from '../../flags/backup-flags.ts';
 import type { Input } from '../../flags/command.ts';
-import { noEnsemble, optionalConnection } from '../../flags/connection-flags.ts';
+import { firstGiven } from '../../flags/flag.ts';
+import { DIRECT_FLAGS, directTargetOf, namesEnsemble } from '../../flags/target-flags.ts';
 import { UsageError } from '../../flags/usage-error.ts';
 import { tableLines } from '../../terminal/table.ts';
 import type { Terminal } from '../../terminal/terminal.ts';
@@ -19,12 +20,15 @@ const ENCRYPTED_LIST =
 
 export async function run({ flags }: Input<typeof FLAGS>, terminal: Terminal): Promise<number> {
   const { list: lists = false, verify = false, identity, 'max-age': maxAgeMs, accept } = flags;
-  const connection = optionalConnection(flags);
   const isReading = lists || verify || (maxAgeMs ?? accept) !== undefined;
   if (identity !== undefined && !verify) throw new UsageError('--identity requires --verify');
   if (flags['no-transactions'] && maxAgeMs === undefined && !verify)
     throw new UsageError('--no-transactions requires --max-age or --verify');
-  if (connection === null && !isReading) noEnsemble();
+  // A variable in the shell must not narrow a check to one ensemble, or hide the others from a list.
+  const isForAll = isReading && !namesEnsemble(flags);
+  const stray = isForAll ? firstGiven(DIRECT_FLAGS, flags) : undefined;
+  if (stray !== undefined) throw new UsageError(`--${stray} requires --connect, --connect-config or --kube`);
+  const connection = isForAll ? null : await directTargetOf(flags, terminal);
   if ((flags.to ?? flags.s3 ?? connection?.connectConfig) === undefined)
     throw new UsageError('specify the backup location with --to DIR or --s3 FILE');
   // A mere list has nothing to clean up, so a signal ends it at once.

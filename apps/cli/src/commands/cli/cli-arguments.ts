@@ -1,12 +1,11 @@
 import type { DeclaredKerberos, RouteOptions } from '@vivarium/config';
 import { omitUnset } from '@vivarium/platform';
 import type { TerminalConsent } from '@vivarium/server';
-import { helpOf } from '../../flags/command.ts';
 import { kerberosOf, routeOf } from '../../flags/connection-flags.ts';
 import type { Flags } from '../../flags/flag.ts';
-import { parseFlags, placeholderOf } from '../../flags/flag.ts';
+import { parseFlags, placeholderOf, unknownFlag } from '../../flags/flag.ts';
 import { UsageError } from '../../flags/usage-error.ts';
-import { CLI, FLAGS } from './command.ts';
+import { FLAGS } from './command.ts';
 
 export interface CliArguments extends RouteOptions, TerminalConsent {
   /** Connect string from `-server`; null if a file may name the servers. */
@@ -45,7 +44,7 @@ function parseOptions(args: readonly string[]) {
   while (words[0]?.startsWith('-')) {
     const word = words.shift()!;
     const name = word.replace(/^--(?!-)/, '');
-    if (!Object.hasOwn(declared, name)) throw new UsageError(`unknown option ${word}\n${helpOf(CLI)}`);
+    if (!Object.hasOwn(declared, name)) throw unknownFlag(word, FLAGS);
     const hasValue = placeholderOf(declared[name]!) !== undefined;
     if (hasValue && words.length === 0) throw new UsageError(`no argument found for option ${word}`);
     options.push(hasValue ? `--${name}=${words.shift()}` : `--${name}`);

@@ -38,6 +38,7 @@ export const FLAGS = {
 } as const;
 
 export const CLI: Declaration = {
+  group: 'znodes',
   summary: 'run zkCli.sh commands',
   usage: ['cli [-server HOST:PORT,…/CHROOT] [options] [command …]'],
   description: `Runs zkCli.sh commands with the same output. Without a command, it reads commands from standard input;
@@ -52,4 +53,9 @@ Unlike zkCli.sh, it exits with 1 if a command fails in part, or if any command o
   # auth: [{ scheme: sasl, username: bob, secret: { file: /run/secrets/bob } }]
   tls: { ca: ca.pem, cert: client.p12, password: { env: STORE_PASSWORD } }`,
   syntax: 'apache',
+  examples: {
+    'Read a value': 'cli -server zk1:2181 get /app/config',
+    'Set a value from a file': 'cli -server zk1:2181 --input config.json set /app/config',
+  },
+  exitCodes: 'that of the last command: 0 done; 1 failed; 127 unknown command. 2 for invalid arguments.',
 };

@@ -1,5 +1,6 @@
 import type { Input } from '../../flags/command.ts';
-import { noEnsemble, optionalConnection } from '../../flags/connection-flags.ts';
+import { firstGiven } from '../../flags/flag.ts';
+import { DIRECT_FLAGS, directTargetOf } from '../../flags/target-flags.ts';
 import { UsageError } from '../../flags/usage-error.ts';
 import { readingFiles } from '../../terminal/reading-files.ts';
 import type { Terminal } from '../../terminal/terminal.ts';
@@ -11,15 +12,14 @@ export async function run(
   terminal: Terminal,
 ): Promise<number> {
   const { with: folder } = flags;
-  const connection = optionalConnection(flags);
   if (sources.length === 0) throw new UsageError('specify a backup or data directory');
-  if (folder !== undefined && connection !== null)
+  if (folder !== undefined && firstGiven(DIRECT_FLAGS, flags) !== undefined)
     throw new UsageError('--with: specify either a directory or an ensemble, not both');
   if (folder === '') throw new UsageError('--with: specify the restored directory');
   const options = { sources, isExact: flags.exact === true, print: terminal.print };
-  const outcomes = await readingFiles(terminal, ({ signal }) =>
+  const outcomes = await readingFiles(terminal, async ({ signal }) =>
     folder === undefined
-      ? compareCopies({ ...options, connection: connection ?? noEnsemble(), signal })
+      ? compareCopies({ ...options, connection: await directTargetOf(flags, terminal), signal })
       : compareWithFolder(folder, { ...options, signal }),
   );
   if (outcomes.includes('incomplete')) return 1;

@@ -1,8 +1,8 @@
 import { parseDuration } from '@vivarium/config';
 import { DAY_MS } from '@vivarium/timeline';
 import type { Declaration } from '../../flags/command.ts';
-import { CONNECTION_FLAGS } from '../../flags/connection-flags.ts';
 import { wrong } from '../../flags/flag.ts';
+import { DIRECT_FLAGS } from '../../flags/target-flags.ts';
 
 function durationOf(text: string): number {
   // A bare number means seconds.
@@ -22,16 +22,22 @@ export const FLAGS = {
     value: 'FILE',
     help: 'use the thresholds in a YAML file\'s "alerts:" section, without sending alerts',
   },
-  ...CONNECTION_FLAGS,
+  ...DIRECT_FLAGS,
 } as const;
 
 export const DOCTOR: Declaration = {
+  group: 'operate',
   summary: 'check a running ensemble for problems and suggest fixes',
   usage: ['doctor --connect HOST:PORT,… [options]'],
   description: `Monitors an ensemble briefly, then prints each problem, its cause and how to fix it.
-It does not write to the ensemble or leave a data directory.`,
+It does not write to the ensemble or leave a data directory.
+It needs a direct connection, so it cannot use a team server.`,
   flags: FLAGS,
-  notes: `Exit codes: 0 no action needed; 1 Warning; 2 Critical; 3 could not check, or inconclusive.
+  exitCodes: `0 no action needed; 1 Warning; 2 Critical; 3 could not check, or inconclusive.
 A problem that ended during the run counts only if it kept recurring.`,
   isCheck: () => true,
+  examples: {
+    'Check an ensemble': 'doctor --connect zk1:2181',
+    'Watch a saved connection for five minutes': 'doctor --ensemble prod --for 5m --verbose',
+  },
 };

@@ -1,6 +1,6 @@
 import { exitCodeOf, printReport, printSummary } from '@vivarium/server';
 import type { Input } from '../../flags/command.ts';
-import { connectionOf, noEnsemble } from '../../flags/connection-flags.ts';
+import { directTargetOf } from '../../flags/target-flags.ts';
 import type { Terminal } from '../../terminal/terminal.ts';
 import { type DoctorOptions, runDoctor } from './check-up.ts';
 import type { FLAGS } from './command.ts';
@@ -12,7 +12,7 @@ const SETTLE_MAX_MS = 600_000;
 const LOGGED_MS = 5_000;
 
 export async function run({ flags }: Input<typeof FLAGS>, terminal: Terminal): Promise<number> {
-  const options = doctorOptionsOf(flags);
+  const options = await doctorOptionsOf(flags, terminal);
   const onProgress = progressPrinter(options, terminal);
   const report = await runDoctor({
     ...options,
@@ -26,11 +26,14 @@ export async function run({ flags }: Input<typeof FLAGS>, terminal: Terminal): P
 }
 
 /** @throws UsageError */
-export function doctorOptionsOf(flags: Input<typeof FLAGS>['flags']): DoctorOptions {
+export async function doctorOptionsOf(
+  flags: Input<typeof FLAGS>['flags'],
+  terminal: Terminal,
+): Promise<DoctorOptions> {
   const time = flags.for
     ? { forMs: flags.for }
     : { forMs: DEFAULT_FOR_MS, overtimeMs: SETTLE_MAX_MS - DEFAULT_FOR_MS };
-  return { ...(connectionOf(flags) ?? noEnsemble()), ...time, alertsFile: flags.alerts };
+  return { ...(await directTargetOf(flags, terminal)), ...time, alertsFile: flags.alerts };
 }
 
 function progressPrinter(

@@ -17,6 +17,7 @@ export const FLAGS = {
 } as const;
 
 export const EXPORT: Declaration = {
+  group: 'znodes',
   summary: 'save a subtree to a directory or file',
   usage: [
     'export PATH --to DEST --connect HOST:PORT,… [options]',
@@ -27,4 +28,9 @@ writes files that Git would ignore.`,
   flags: FLAGS,
   syntax: 'operands',
   interrupted: 'interrupted; nothing was written',
+  examples: {
+    'Save a subtree for Git': 'export /app --to config/ --connect zk1:2181',
+    'Save it with its ACLs': 'export /app --to app.jsonl --url https://zk.example.com --ensemble prod',
+  },
+  exitCodes: '0 done; 1 failed or incomplete; 2 invalid arguments.',
 };

@@ -27,6 +27,7 @@ export const FLAGS = {
 } as const;
 
 export const IMPORT: Declaration = {
+  group: 'znodes',
   summary: 'create, update and optionally delete znodes to match a directory or file',
   usage: [
     'import SOURCE… --target PATH --connect HOST:PORT,… [options]',
@@ -37,4 +38,11 @@ With several sources, later ones override earlier ones by path.`,
   flags: FLAGS,
   syntax: 'operands',
   interrupted: 'interrupted; nothing was written',
+  examples: {
+    'Preview a deployment': 'import config/ --target /app --connect zk1:2181 --prune --diff --dry-run',
+    'Deploy through a team server':
+      'import config/ --target /app --url https://zk.example.com --ensemble prod --write',
+  },
+  exitCodes:
+    '0 done; 1 failed, incomplete or not confirmed; 2 invalid arguments; 3 and 4 as described for --check.',
 };

@@ -21,7 +21,7 @@ export async function run({ flags, operands }: Input<typeof FLAGS>, terminal: Te
   const [source, ...overrides] = operands;
   if (!source || overrides.includes('') || operands.length > IMPORT_SOURCES_MAX)
     throw new UsageError(`specify 1 to ${IMPORT_SOURCES_MAX} SOURCE arguments`);
-  const via = targetOf(flags);
+  const via = await targetOf(flags, terminal);
   if (flags.target === undefined) throw new UsageError('specify the znode to import into with --target PATH');
   const target = znodePath('--target', flags.target);
   const { reason, ticket, confirm, profile, format, encoding, json = false, write = false } = flags;
@@ -32,6 +32,7 @@ export async function run({ flags, operands }: Input<typeof FLAGS>, terminal: Te
   const header = flags.header ? 'true' : undefined;
   const report = await importTree({
     ...inTerminal(via, terminal, json),
+    access: mode === 'write' ? 'write' : 'read',
     source,
     overrides,
     target,

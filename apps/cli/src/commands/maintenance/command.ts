@@ -18,11 +18,11 @@ export const FLAGS = {
   reason: { value: 'TEXT', parse: reasonOf, help: 'reason for the window, which start requires' },
   for: { value: '1h', parse: durationOf, help: 'duration of the window, from 1m to 7d (default: 1h)' },
   ...JSON_FLAG,
-  url: TARGET_FLAGS.url,
-  ensemble: { ...TARGET_FLAGS.ensemble, help: 'ensemble on the team server' },
+  ...TARGET_FLAGS,
 } as const;
 
 export const MAINTENANCE: Declaration = {
+  group: 'operate',
   summary: 'mute the alerts that planned work on members would send',
   usage: [
     'maintenance --url URL --ensemble NAME [options]',
@@ -32,7 +32,13 @@ export const MAINTENANCE: Declaration = {
   description: `Lists the active maintenance windows, starts one, or ends one early. MEMBER is a name, address, host or server ID.
 Without it, the window is for all members. Starting a second window for a member replaces its first.
 
-In a window, a member that is stopped, restarting or catching up sends no alert. Loss of quorum still does.`,
+In a window, a member that is stopped, restarting or catching up sends no alert. Loss of quorum still does.
+It needs the process that sends the alerts: a team server, or "vivarium up" on the data directory.`,
   flags: FLAGS,
   syntax: 'operands',
+  examples: {
+    'Mute a member before you restart it':
+      'maintenance start zk2 --for 30m --reason "kernel update" --url https://zk.example.com --ensemble prod',
+    'List the windows of a running "vivarium up"': 'maintenance --ensemble prod',
+  },
 };

@@ -2,8 +2,7 @@ import type { MaintenanceWindow } from '@vivarium/contract';
 import { printable, StartError } from '@vivarium/host';
 import { FaultError } from '@vivarium/server';
 import { HOUR_MS } from '@vivarium/timeline';
-import { type CommandApi, rethrow } from '../../client/command-api.ts';
-import { httpApi } from '../../client/http-api.ts';
+import { type CommandApi, inTerminal, rethrow, withApi } from '../../client/command-api.ts';
 import type { Input } from '../../flags/command.ts';
 import { targetOf } from '../../flags/target-flags.ts';
 import { UsageError } from '../../flags/usage-error.ts';
@@ -21,34 +20,28 @@ export async function run({ flags, operands }: Input<typeof FLAGS>, terminal: Te
   if (verb !== 'start' && (reason ?? forMs) !== undefined)
     throw new UsageError('--reason and --for apply only to "vivarium maintenance start"');
   if (verb === 'start' && reason === undefined) throw new UsageError('specify the reason with --reason TEXT');
-  const api = serverApi(target);
-  // A wrong ensemble or token fails here, before anything is changed.
-  const { active } = await api.get('GET /api/maintenance').catch(explain);
-  const report = (result: object, lines: readonly string[]): number => {
-    if (json) terminal.printJson(result);
-    else for (const line of lines) terminal.print(line);
-    return 0;
-  };
-  if (reason !== undefined) {
-    const body = { reason, forMs: forMs ?? HOUR_MS, ...(subject !== undefined && { member: subject }) };
-    const window = await api.post('POST /api/maintenance/start', body).catch(explain);
-    const until = timeOf(window.untilMs);
-    return report(window, [
-      `Started maintenance window ${window.id} for ${subjectOf(window)} until ${until}.`,
-    ]);
-  }
-  if (verb === 'list') return report({ active }, listLines(active));
-  const window = await endWindow(api, subject, active);
-  return report(window, [`Ended maintenance window ${window.id} for ${subjectOf(window)}.`]);
-}
-
-/** A window must reach the process that sends the alerts, so a direct connection cannot set one. */
-function serverApi(flags: Parameters<typeof targetOf>[0]): CommandApi {
-  const via = flags.url === undefined ? null : targetOf(flags);
-  if (via !== null && 'url' in via) return httpApi(via);
-  throw new UsageError(
-    'specify the team server that sends the alerts with --url URL and --ensemble NAME. With "vivarium up", use the Ensemble page',
-  );
+  // A window must reach the process that sends the alerts.
+  const options = { ...inTerminal(await targetOf(target, terminal), terminal), access: 'dashboard' } as const;
+  return withApi(options, async (api) => {
+    // A wrong ensemble or token fails here, before anything is changed.
+    const { active } = await api.get('GET /api/maintenance').catch(explain);
+    const report = (result: object, lines: readonly string[]): number => {
+      if (json) terminal.printJson(result);
+      else for (const line of lines) terminal.print(line);
+      return 0;
+    };
+    if (reason !== undefined) {
+      const body = { reason, forMs: forMs ?? HOUR_MS, ...(subject !== undefined && { member: subject }) };
+      const window = await api.post('POST /api/maintenance/start', body).catch(explain);
+      const until = timeOf(window.untilMs);
+      return report(window, [
+        `Started maintenance window ${window.id} for ${subjectOf(window)} until ${until}.`,
+      ]);
+    }
+    if (verb === 'list') return report({ active }, listLines(active));
+    const window = await endWindow(api, subject, active);
+    return report(window, [`Ended maintenance window ${window.id} for ${subjectOf(window)}.`]);
+  });
 }
 
 function endWindow(api: CommandApi, subject: string | undefined, active: readonly MaintenanceWindow[]) {

@@ -12,6 +12,7 @@ export const FLAGS = {
 } as const;
 
 export const OPEN: Declaration = {
+  group: 'recover',
   summary: 'inspect the files of stopped or broken members',
   usage: ['open PATH… [options]', 'open --s3 FILE [ID] [--identity FILE] [--at ZXID|TIME]'],
   description: `Opens the files of stopped or broken members in the dashboard, showing whether they can start, their tree,
@@ -25,4 +26,9 @@ PATH is one of
   flags: FLAGS,
   syntax: 'operands',
   isCheck: (args) => args.includes('--json'),
+  examples: {
+    "Inspect a stopped member's files": 'open /var/lib/zookeeper --open',
+    'Check them in a script': 'open /var/lib/zookeeper --json',
+  },
+  exitCodes: '0 done; 1 failed; 2 invalid arguments. With --json, those of "vivarium doctor".',
 };

@@ -14,10 +14,15 @@ export const FLAGS = {
 } as const;
 
 export const REPAIR: Declaration = {
+  group: 'recover',
   summary: 'create a startable data directory from a corrupt one, and list any losses',
   usage: ['repair PATH --to DIR [options]'],
   description: `Creates a startable data directory from one that fails to start, and lists every lost transaction.
 PATH is never modified. Use this only if "vivarium open" shows that no intact member remains.`,
   flags: FLAGS,
   syntax: 'operands',
+  examples: {
+    'See what a repair would lose': 'repair /var/lib/zookeeper --dry-run',
+    'Write the repaired directory': 'repair /var/lib/zookeeper --to repaired',
+  },
 };

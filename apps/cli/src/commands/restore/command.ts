@@ -1,8 +1,8 @@
 import type { Declaration } from '../../flags/command.ts';
-import { CONNECTION_FLAGS } from '../../flags/connection-flags.ts';
 import { under, wrong } from '../../flags/flag.ts';
 import { SOURCE_FLAGS } from '../../flags/source-flags.ts';
 import { confirmationFlags, WRITE_FLAGS } from '../../flags/write-flags.ts';
+import { DIRECT_FLAGS } from '../../flags/target-flags.ts';
 
 export const FOR_FOLDER = under('New data directory', {
   to: { value: 'DIR', help: 'new data directory; must be empty or not exist' },
@@ -23,7 +23,6 @@ export const FOR_SUBTREE = under(
     prune: { help: 'also delete znodes that were created later' },
     ...WRITE_FLAGS,
     ...confirmationFlags('restore'),
-    data: { value: 'DIR', help: 'directory for the audit log and undo record (default: .vivarium)' },
   },
 );
 
@@ -34,7 +33,7 @@ export const FLAGS = {
   },
   ...FOR_FOLDER,
   ...FOR_SUBTREE,
-  ...CONNECTION_FLAGS,
+  ...DIRECT_FLAGS,
   ensemble: {
     value: 'NAME',
     help: 'ensemble to restore, if SOURCE or the file of --connect-config contains several',
@@ -42,6 +41,7 @@ export const FLAGS = {
 } as const;
 
 export const RESTORE: Declaration = {
+  group: 'recover',
   summary: 'restore a backup or point in time to a new data directory, or restore a subtree',
   usage: [
     'restore [SOURCE] --to DIR [--at ZXID|TIME] [options]',
@@ -53,4 +53,9 @@ data directory (DATA or DATA,LOGS), or a Vivarium data directory with tap histor
   flags: FLAGS,
   syntax: 'operands',
   interrupted: 'interrupted; nothing was written',
+  examples: {
+    'Create a data directory from the newest backup': 'restore /backups --to restored',
+    'Preview bringing back a subtree':
+      'restore /backups --subtree /app --at "10m ago" --connect zk1:2181 --dry-run',
+  },
 };

@@ -1,8 +1,8 @@
 import { type CommandConnection, restoreFolder } from '@vivarium/server';
 import type { Input } from '../../flags/command.ts';
-import { noEnsemble, optionalConnection } from '../../flags/connection-flags.ts';
 import { firstGiven, znodePath } from '../../flags/flag.ts';
 import { sourceOf } from '../../flags/source-flags.ts';
+import { DIRECT_FLAGS, directTargetOf } from '../../flags/target-flags.ts';
 import { UsageError } from '../../flags/usage-error.ts';
 import type { Terminal } from '../../terminal/terminal.ts';
 import type { FLAGS } from './command.ts';
@@ -14,20 +14,27 @@ type Values = Input<typeof FLAGS>['flags'];
 type Source = Omit<SubtreeOptions, 'path' | 'connection' | 'print' | 'confirm'>;
 
 export async function run({ flags, operands }: Input<typeof FLAGS>, terminal: Terminal): Promise<number> {
+  // --ensemble chooses the source, so it must never name a saved connection as the target.
   const { ensemble: _, subtree, ...others } = flags;
-  const connection = optionalConnection(others);
   const signal = terminal.catchStop();
   const source = { ...sourceOf(flags, operands), acceptsLoss: flags['accept-loss'], signal };
-  const misplaced = firstGiven(subtree === undefined ? FOR_SUBTREE : FOR_FOLDER, flags);
-  if (subtree === undefined && (misplaced !== undefined || connection !== null))
-    throw new UsageError(
-      `--${misplaced ?? 'connect'} requires --subtree PATH; use --subtree / for the whole tree`,
-    );
+  const misplaced = firstGiven(
+    subtree === undefined ? { ...FOR_SUBTREE, ...DIRECT_FLAGS } : FOR_FOLDER,
+    others,
+  );
+  if (subtree === undefined && misplaced !== undefined)
+    throw new UsageError(`--${misplaced} requires --subtree PATH; use --subtree / for the whole tree`);
   if (misplaced !== undefined) throw new UsageError(`--${misplaced} cannot be combined with --subtree`);
   const restoring =
     subtree === undefined
       ? intoFolder(source, flags, terminal)
-      : intoEnsemble(source, znodePath('--subtree', subtree), connection ?? noEnsemble(), flags, terminal);
+      : intoEnsemble(
+          source,
+          znodePath('--subtree', subtree),
+          await directTargetOf(others, terminal),
+          flags,
+          terminal,
+        );
   return restoring.catch((error: unknown) => {
     throw signal.aborted ? signal.reason : error;
   });
@@ -45,24 +52,20 @@ async function intoEnsemble(
   source: Source,
   path: string,
   connection: CommandConnection,
-  { data, write, unlock: unlockReason, 'dry-run': isDry, ...flags }: Values,
+  { write, unlock: unlockReason, 'dry-run': isDry, ...flags }: Values,
   terminal: Terminal,
 ): Promise<number> {
   const confirm = async (): Promise<boolean> => !isDry && (write ?? terminal.confirmName(path));
   // --ensemble chooses the source's ensemble, and also the entry of a file that has several.
-  const connectConfig = connection.connectConfig && {
-    ...connection.connectConfig,
-    ensembleIfSeveral: source.ensemble,
-  };
-  const withData = {
-    ...connection,
-    ...(connectConfig && { connectConfig }),
-    ...(data !== undefined && { dataDir: data }),
-  };
+  const connectConfig = flags['connect-config'] !== undefined &&
+    connection.connectConfig && {
+      ...connection.connectConfig,
+      ensembleIfSeveral: source.ensemble,
+    };
   const outcome = await restoreSubtree({
     ...source,
     path,
-    connection: withData,
+    connection: { ...connection, ...(connectConfig && { connectConfig }) },
     print: terminal.print,
     confirm,
     unlockReason,

@@ -5,6 +5,7 @@ export const FLAGS = {
 } as const;
 
 export const SERVE: Declaration = {
+  group: 'run',
   summary: 'run a team server with multiple ensembles, sign-in and roles',
   usage: ['serve [--config FILE]'],
   description: `Runs a team server until SIGTERM, using the ensembles, sign-in methods and roles in FILE, a vivarium.yaml
@@ -22,4 +23,7 @@ Without --config, settings come from environment variables (docs/reference/team-
   VIVARIUM_ENSEMBLES_0_NAME=prod
   VIVARIUM_ENSEMBLES_0_CONNECT=zk1:2181,zk2:2181,zk3:2181
   VIVARIUM_ADMIN_PASSWORD_FILE=/run/secrets/admin`,
+  examples: {
+    'Run a team server': 'serve --config vivarium.yaml',
+  },
 };

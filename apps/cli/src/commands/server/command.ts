@@ -7,6 +7,7 @@ const FLAGS = {
 } as const;
 
 export const SERVER: Declaration = {
+  group: 'run',
   summary: 'run a ZooKeeper server with a zoo.cfg, as zkServer.sh does',
   usage: [FORM],
   description: `Supports the same commands, environment variables and exit codes as zkServer.sh:
@@ -22,4 +23,9 @@ Without zoo.cfg, it uses the file named by ZOOCFGDIR and ZOOCFG, then conf/zoo.c
 in the working directory, then the installed one.`,
   flags: FLAGS,
   syntax: 'apache',
+  examples: {
+    'Run a server in the foreground': 'server start-foreground conf/zoo.cfg',
+    'Print its mode': 'server status conf/zoo.cfg',
+  },
+  exitCodes: 'those of zkServer.sh.',
 };

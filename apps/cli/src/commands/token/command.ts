@@ -8,6 +8,7 @@ export const FLAGS = {
 } as const;
 
 export const TOKEN: Declaration = {
+  group: 'team',
   summary: "manage a team server's API tokens",
   usage: [
     'token add NAME [--days N]  create a token, named token:NAME in "access:"',
@@ -21,4 +22,7 @@ export const TOKEN: Declaration = {
 The server stores only a hash, so each token is shown only once.`,
   flags: FLAGS,
   syntax: 'operands',
+  examples: {
+    'Create a token for CI': 'token add ci --days 30',
+  },
 };

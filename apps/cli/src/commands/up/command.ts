@@ -89,9 +89,14 @@ export const FLAGS = {
 } as const;
 
 export const UP: Declaration = {
+  group: 'run',
   summary: 'start an ensemble and dashboard, or connect to an existing ensemble',
   usage: ['up [options]'],
   description: `Runs a local ensemble and its dashboard until you press Ctrl+C. With --saved, --connect or --kube,
 runs only the dashboard.`,
   flags: FLAGS,
+  examples: {
+    'Start a local ensemble with a demo': 'up --open',
+    'Open a dashboard for existing servers': 'up --connect zk1:2181,zk2:2181,zk3:2181',
+  },
 };

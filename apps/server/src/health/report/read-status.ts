@@ -1,11 +1,12 @@
-import { type ConnectionProblem, describeProblem, enProblems } from '@vivarium/contract';
+import { type ConnectionProblem, describeProblem, enProblems, type StatusReport } from '@vivarium/contract';
 import { englishReason } from '@vivarium/timeline';
+import { SerialQueue } from '../../base/serial-queue.ts';
 import { connectedEnsemble } from '../../source/connection/connected-ensemble.ts';
 import type { CommandConnection } from '../../source/connection/connection-description.ts';
 import { diagnoseServer, SERVERS_MAX } from '../../source/connection/diagnose.ts';
 import type { EnsembleClients } from '../../source/connection/ensemble-clients.ts';
 import { type ObservedOnce, observeOnce } from '../../source/ensemble/observe-once.ts';
-import { type StatusReport, statusReportOf } from './status-report.ts';
+import { statusReportOf } from './status-report.ts';
 
 const SHARED_ADVICE = 'To see each member, list their addresses. In Kubernetes, use --kube NAMESPACE/NAME.';
 const MISSING_PODS_ADVICE =
@@ -18,8 +19,22 @@ const MISSING_PODS_ADVICE =
 export async function runStatus(options: CommandConnection): Promise<StatusReport> {
   const external = await connectedEnsemble(options, (warning) => options.print?.(`Warning: ${warning}`));
   if (external === null) throw new TypeError('connect or connectConfig is required');
-  const { clients } = external;
-  const observed = await observeOnce(clients);
+  return readStatus(external.clients, false);
+}
+
+/** Returns a function that polls a dashboard's members anew. Callers that arrive during a poll share the next one. */
+export function statusReader(clients: EnsembleClients): () => Promise<StatusReport> {
+  const queue = new SerialQueue();
+  let next: Promise<StatusReport> | null = null;
+  return () =>
+    (next ??= queue.run(async () => {
+      next = null;
+      return readStatus(clients.below(clients.chroot), true);
+    }));
+}
+
+async function readStatus(clients: EnsembleClients, isShared: boolean): Promise<StatusReport> {
+  const observed = await observeOnce(clients, isShared);
   const isKube = clients.tunnel?.kind === 'kube';
   const report = await withDiagnosis(
     statusReportOf(observed, observed.spareAddresses, !isKube),
@@ -27,7 +42,7 @@ export async function runStatus(options: CommandConnection): Promise<StatusRepor
     clients,
   );
   if (!isKube)
-    return observed.members.some(({ isShared }) => isShared) ? withAdvice(report, [SHARED_ADVICE]) : report;
+    return observed.members.some((member) => member.isShared) ? withAdvice(report, [SHARED_ADVICE]) : report;
   const lacksPods =
     observed.members.length > clients.servers.length &&
     observed.members.some(({ isPolled }) => isPolled === false);

@@ -1,3 +1,4 @@
+import type { StatusReport } from '@vivarium/contract';
 import { apiError } from '../../base/faults.ts';
 import type { GuardedCanary } from '../../writes/guard/guarded-canary.ts';
 import type { MemberActions } from '../../writes/members/member-actions.ts';
@@ -7,10 +8,12 @@ import { implementRoutes, type Routes } from './implement.ts';
 interface EnsembleRouteDeps {
   readonly members: MemberActions;
   readonly canary: GuardedCanary;
+  readonly readStatus: () => Promise<StatusReport>;
 }
 
-export const ensembleRoutes = ({ members, canary }: EnsembleRouteDeps): Routes =>
+export const ensembleRoutes = ({ members, canary, readStatus }: EnsembleRouteDeps): Routes =>
   implementRoutes('ensemble', {
+    'GET /api/ensemble/status': readStatus,
     'GET /api/ensemble/failover': ({ query }) => {
       const record = members.failover(Number(query.id));
       if (record === null) throw apiError('NOT_FOUND');

@@ -17,6 +17,7 @@ import type { FastifyRequest } from 'fastify';
 import { apiError } from '../../base/faults.ts';
 import type { EnsembleAuthorizer, Principal } from '../../base/principal.ts';
 import type { TeamSettings } from '../../base/team-settings.ts';
+import { findServed, type ServedConnection } from '../../connections/find-served.ts';
 import { KIND_NAMES } from '../../features/applications/views/list.ts';
 import { type NotRunningEnsemble, notRunningCard } from '../../health/ensemble-card.ts';
 import type { EnsembleSummary } from '../../health/ensemble-summary.ts';
@@ -25,7 +26,7 @@ import type { StreamHub } from '../../stream/hub.ts';
 import { authorOf } from './author-of.ts';
 import { implementRoutes, type Routes } from './implement.ts';
 
-interface ListedEnsemble {
+interface ListedEnsemble extends ServedConnection {
   readonly summary: EnsembleSummary;
   readonly hub: StreamHub;
   readonly may: EnsembleAuthorizer;
@@ -105,6 +106,14 @@ export const ensemblesRoutes = (deps: EnsemblesRouteDeps): Routes =>
       );
       const toMs = MINUTE_MS * Math.floor(deps.wallMs() / MINUTE_MS);
       return { toMs, hours: Object.fromEntries(hours) };
+    },
+    'POST /api/server/ensembles/find': ({ body }) => {
+      // On a team server, this would let an admin test guesses of the ensembles' passwords.
+      if (deps.added() === null) throw apiError('NOT_FOUND');
+      return findServed(
+        deps.ensembles().map((each) => each.deps),
+        body,
+      );
     },
     'POST /api/server/ensembles/read': ({ body }) => addedIn(deps).describe(body),
     'POST /api/server/ensembles/kube': ({ body }) => addedIn(deps).kubeChoices(body),

@@ -59,6 +59,8 @@ export interface ConnectionFlags extends Overrides, RouteOptions {
   readonly connect?: string;
   /** Alternative to `connect`: a file that declares an external ensemble with its TLS settings and logins. */
   readonly connectConfig?: ConnectConfig;
+  /** Alternative to `connect`: a connection that was saved on the page. */
+  readonly saved?: ConnectionDescription;
   /** Kerberos login at the external ensemble. It has priority over the SASL login in `connectConfig`. */
   readonly kerberos?: DeclaredKerberos;
   /** Files of other programs with logins or TLS settings for the external servers, such as a JAAS file. */
@@ -122,6 +124,7 @@ export async function describeFlags(
   warnOfGuard = warn,
 ): Promise<ConnectionDescription | null> {
   const { connect, connectConfig, kerberos, clientFiles = [] } = flags;
+  if (flags.saved !== undefined) return withOverrides(flags.saved, flags);
   if (connect === undefined && connectConfig === undefined && flags.kube === undefined) return null;
   const file = connectConfig?.file ?? null;
   const own = (connectConfig && (await resolveFile(connectConfig, warnOfGuard)))?.chosen ?? null;

@@ -25,8 +25,11 @@ export interface ObservedOnce extends EnsembleView {
   readonly loginProblem?: ConnectionProblem | null;
 }
 
-/** Finds an ensemble's members as the dashboard does, and returns its view as soon as each has answered or failed. */
-export async function observeOnce(clients: EnsembleClients): Promise<ObservedOnce> {
+/**
+ * Finds an ensemble's members as the dashboard does, and returns its view as soon as each has answered or failed.
+ * @param isShared whether a dashboard goes on using the clients
+ */
+export async function observeOnce(clients: EnsembleClients, isShared = false): Promise<ObservedOnce> {
   const ask = withoutSecondTimeout(clients.ask);
   let spareAddresses: readonly SpareAddress[] = [];
   const members = clients.targets.map((where, index) => ({
@@ -78,7 +81,7 @@ export async function observeOnce(clients: EnsembleClients): Promise<ObservedOnc
   } finally {
     membership.stop();
     await Promise.all([observer.close(), session.close({ deadlineMs: CLOSE_MS })]);
-    await clients.own.sessions.stop();
+    if (!isShared) await clients.own.sessions.stop();
   }
 }
 

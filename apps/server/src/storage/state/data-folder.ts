@@ -1,5 +1,16 @@
+import { existsSync } from 'node:fs';
+import { cp, glob } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { StartError } from '@vivarium/host';
-import { type CloseStack, hasCode, makePrivateFolder } from '@vivarium/platform';
+import {
+  type CloseStack,
+  ENSEMBLES,
+  hasCode,
+  makePrivateFolder,
+  openScratch,
+  SAVED_CONNECTIONS,
+} from '@vivarium/platform';
 import { ignoreInGit } from '../files/git-ignore.ts';
 import { refuseNewer } from '../files/refuse-newer.ts';
 import { FolderLock } from './folder-lock.ts';
@@ -26,6 +37,23 @@ export async function openDataFolder(
     ),
   );
   return lock;
+}
+
+/** The files that say which ensemble a connection leads to, and which safeguards apply to it. */
+const SETTINGS = [
+  SAVED_CONNECTIONS,
+  'guard.json',
+  `${ENSEMBLES}/*/{ensemble,guard,moves}.json`,
+  `${ENSEMBLES}/*/roots/*/moves.json`,
+];
+
+/** Returns a temporary data folder with the settings of `dataDir`, for a command that must neither lock nor create that. */
+export async function openFolderCopy(dataDir: string, stack: CloseStack): Promise<string> {
+  const { dir, release } = await openScratch(tmpdir());
+  stack.defer(release);
+  if (existsSync(dataDir))
+    for await (const file of glob(SETTINGS, { cwd: dataDir })) await cp(join(dataDir, file), join(dir, file));
+  return dir;
 }
 
 /** Creates a handler for `catch` that rethrows the error of a full disk as a message for the operator. */

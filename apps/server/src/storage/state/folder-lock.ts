@@ -34,6 +34,8 @@ const holderShape = Type.Object({
   space: Type.String(),
   /** URL of the lock holder's dashboard; null until it is served. */
   url: Type.Union([Type.String(), Type.Null()]),
+  /** API token for commands of the folder's owner. Only `vivarium up` writes one. */
+  token: Type.Optional(Type.String()),
 });
 type Holder = Static<typeof holderShape>;
 
@@ -92,8 +94,8 @@ export class FolderLock {
   }
 
   /** Writes the dashboard's URL to the lock file, for other processes that find the folder locked. */
-  serves(url: string): Promise<void> {
-    this.#holder = { ...this.#holder, url };
+  serves(url: string, token?: string): Promise<void> {
+    this.#holder = { ...this.#holder, url, ...(token && { token }) };
     this.#writing = this.#writing.then(async () => {
       const part = `${this.#file}.${this.#holder.id}`;
       await write(part, this.#holder);
@@ -108,6 +110,16 @@ export class FolderLock {
     const holder = await readHolder(this.#file);
     if (typeof holder === 'object' && holder?.id === this.#holder.id) await rm(this.#file, { force: true });
   }
+}
+
+/** Returns how to reach the `vivarium up` that uses a data folder; null if none runs here, or another user runs it. */
+export async function runningDashboard(dataDir: string): Promise<{ url: string; token: string } | null> {
+  const file = join(dataDir, LOCK_FILE);
+  const holder = await readHolder(file).catch(nullIfSystemError);
+  if (holder === 'none' || !holder?.url || holder.token === undefined) return null;
+  // In another container, or after a crash, the port may belong to another program.
+  const isRunningHere = holder.space === (await processSpace()) && (await isHeld(file, holder, SILENT_MS));
+  return isRunningHere ? { url: holder.url, token: holder.token } : null;
 }
 
 /** Reads a lock file: 'none' if it is missing, null if it is unreadable (incomplete, or from a newer release). */

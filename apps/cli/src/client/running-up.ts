@@ -1,0 +1,26 @@
+import type { FindServedBody, FindServedResult } from '@vivarium/contract';
+import { runningDashboard } from '@vivarium/server';
+import type { TeamAddress } from './command-api.ts';
+
+interface UpSearch {
+  readonly url: string;
+  /** Null if it serves no such ensemble. */
+  readonly address: TeamAddress | null;
+  readonly differs: FindServedResult['differs'];
+}
+
+/** Looks for an ensemble in the `vivarium up` that runs on a data directory. Returns null if none runs there. */
+export async function findInUp(dataDir: string, wanted: FindServedBody): Promise<UpSearch | null> {
+  const running = await runningDashboard(dataDir);
+  if (running === null) return null;
+  const server = {
+    url: new URL(running.url),
+    token: running.token,
+    ensemble: '',
+    local: { dataDir, chroot: '' },
+  };
+  const { httpApi } = await import('./http-api.ts');
+  const { served, differs } = await httpApi(server).post('POST /api/server/ensembles/find', wanted);
+  const address = served && { ...server, ensemble: served.name, local: { dataDir, chroot: served.chroot } };
+  return { url: running.url, address, differs };
+}
