@@ -7,12 +7,11 @@ import {
   useRef,
   useState,
 } from 'react';
-import { isWithin, parentOf, pathsFromRoot } from '../../shared/path.ts';
+import { parentOf, pathsFromRoot } from '../../shared/path.ts';
 import { useStore } from '../../shared/store.ts';
 import type { Row } from '../../shared/stores/loaded-node.ts';
 import { Button } from '../../shared/ui/controls/button.tsx';
 import { useIsPhone } from '../../shared/ui/layout/use-is-phone.ts';
-import { HEIGHT_PX_MAX, useRowWindow } from '../../shared/ui/layout/use-row-window.ts';
 import { useSize } from '../../shared/ui/layout/use-size.ts';
 import { useNodeTexts } from './en.ts';
 import { selectionStore } from './selection/selected.ts';
@@ -22,13 +21,10 @@ import { factsOf } from './sheet/sheet-row.ts';
 import { type TreeAction, treeAction } from './tree-keys.ts';
 import css from './tree-pane.module.css';
 import { RenderedNames, rowId, StickyParent, TreeRow } from './tree-row.tsx';
-import { useLoadingAbove } from './use-loading-above.ts';
-import { useScrollAnchor } from './use-scroll-anchor.ts';
+import { keyOf, useTreeWindow } from './use-tree-window.ts';
 import { WholeName } from './whole-name.tsx';
 
 const TYPE_AHEAD_MS = 1_000;
-const STICKY_MAX = 3;
-const keyOf = (row: Row): string => `${row.kind} ${row.path}`;
 
 export interface TreeRowsProps {
   readonly rows: readonly Row[];
@@ -47,49 +43,16 @@ export function TreeRows({ rows, cursor, onAction: dispatch, onShow, keepsTop = 
   const [list, { height: viewPx }] = useSize<HTMLDivElement>({ width: 0, height: 600 });
   const typed = useRef({ text: '', atMs: 0 });
   const rowPx = useRowPx(list);
-  const { from, to, top, beforePx, afterPx, reveal, startAt } = useRowWindow({
-    box: list,
-    count: rows.length,
-    rowPx,
-  });
   const pageRows = Math.max(1, Math.floor(viewPx / rowPx) - 1);
-  const unseen = useUnseen(rows, top);
-  useStillTop(list, rows, rowPx, top);
-  const onMore = (path: string): void => onAction({ type: 'more', path });
-  const { awaited, isRestored } = useScrollAnchor({
-    isOn: keepsTop,
-    list,
-    rows,
-    cursor,
-    top,
-    startAt,
-    onMore,
+  const { from, to, top, beforePx, afterPx, isListed, parents, awaited } = useTreeWindow({
+    ...{ list, rows, rowPx, viewPx, pageRows, cursor },
+    keepsPlace: keepsTop,
+    onMore: (path) => onAction({ type: 'more', path }),
   });
+  const unseen = useUnseen(rows, top);
   const hasCheckboxes = useStore(selectionStore, (state) => state !== EMPTY_SELECTION);
   useListedRows(useMemo(() => (hasCheckboxes ? rows.flatMap(selectableOf) : []), [hasCheckboxes, rows]));
   const isCursorIdle = useStore(selectionStore, (state) => isInCharge(state, cursor));
-  // Scroll only when the cursor moves; new rows must not move what the user is reading.
-  const cursorAt = useMemo(
-    () => rows.findIndex((row) => row.kind === 'node' && row.path === cursor),
-    [rows, cursor],
-  );
-  const parents = parentsAbove(rows, top);
-  const isListed = cursorAt >= 0;
-  const loadingAbove = useLoadingAbove(list, rows, cursor, cursorAt);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: rows and sizes must not trigger it.
-  useEffect(() => {
-    if (cursorAt < 0 || isRestored) return;
-    // After a jump, show the rows on both sides.
-    const beyond =
-      Math.abs(cursorAt - top) > 2 * pageRows + 2 ? Math.sign(cursorAt - top) * (pageRows >> 1) : 0;
-    const covered = cursorAt <= top + parents.length ? STICKY_MAX : 0;
-    reveal(
-      Math.max(
-        0,
-        Math.min(rows.length - 1, cursorAt + (beyond || (cursorAt > top + pageRows ? 2 : -covered))),
-      ),
-    );
-  }, [cursor, isListed, viewPx > 0, loadingAbove]);
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.nativeEvent.isComposing || event.altKey || event.target !== list.current) return;
     const nowMs = performance.now();
@@ -109,7 +72,6 @@ export function TreeRows({ rows, cursor, onAction: dispatch, onShow, keepsTop = 
     event.preventDefault();
     onAction(action);
   };
-  useMoreInView(rows.slice(from, to + 1), cursor, onAction);
   useEffect(
     () =>
       onShow?.(
@@ -166,16 +128,6 @@ export function TreeRows({ rows, cursor, onAction: dispatch, onShow, keepsTop = 
   );
 }
 
-/** Returns the nearest folders of the first row that they themselves do not cover. */
-function parentsAbove(rows: readonly Row[], top: number): string[] {
-  for (let count = top === 0 ? 0 : STICKY_MAX; count > 0; count -= 1) {
-    const parents = pathsFromRoot(rows[top + count]?.path ?? '/').slice(1, -1);
-    if (parents.length >= count && rows[top + count - 1]?.path !== parents.at(-1))
-      return parents.slice(-count);
-  }
-  return [];
-}
-
 function selectableOf(row: Row): SelectableNode[] {
   if (row.kind !== 'node' || row.mark === 'deleted') return [];
   return [{ path: row.path, facts: row.stat && factsOf(row.stat) }];
@@ -205,24 +157,6 @@ function useSteady(dispatch: (action: TreeAction) => void): (action: TreeAction)
   return useCallback((next) => latest.current(next), []);
 }
 
-/**
- * Loads the next page of a znode's children when the end of the loaded children scrolls into view. It does not if a
- * later child is selected, because the page would push that row out of view.
- */
-function useMoreInView(shown: readonly Row[], cursor: string, onAction: (action: TreeAction) => void): void {
-  const requested = useRef('');
-  const more = shown.find(({ kind, path }, index) => {
-    const next = shown[index + 1]?.path;
-    return kind === 'more' && !(next !== undefined && parentOf(next) === path && isWithin(cursor, next));
-  });
-  const key = more?.kind === 'more' ? `${more.path} ${more.left}` : '';
-  useEffect(() => {
-    if (more === undefined || requested.current === key) return;
-    requested.current = key;
-    onAction({ type: 'more', path: more.path });
-  });
-}
-
 /** Reads the row height from the style sheet. */
 function useRowPx(list: React.RefObject<HTMLElement | null>): number {
   const [rowPx, setRowPx] = useState(24);
@@ -234,27 +168,6 @@ function useRowPx(list: React.RefObject<HTMLElement | null>): number {
     if (px > 0) setRowPx(px);
   }, [list, isPhone]);
   return rowPx;
-}
-
-/** Keeps the top row in place when rows are added or removed above it. */
-function useStillTop(
-  list: React.RefObject<HTMLElement | null>,
-  rows: readonly Row[],
-  rowPx: number,
-  top: number,
-): void {
-  const before = useRef<readonly Row[]>(rows);
-  useLayoutEffect(() => {
-    const element = list.current;
-    const past = before.current;
-    before.current = rows;
-    // Rows cannot be added above the first. Checking `top` also saves a forced layout for each batch of changes.
-    const first = past[top];
-    if (top === 0 || element === null || past === rows || first === undefined) return;
-    const index = rows.findIndex((row) => row.path === first.path && row.kind === first.kind);
-    if (index >= 0 && index !== top)
-      element.scrollTop += (index - top) * Math.min(rowPx, HEIGHT_PX_MAX / rows.length);
-  }, [list, rows, rowPx, top]);
 }
 
 /** Counts new znodes above the viewport that the user has not yet scrolled to. */

@@ -2,14 +2,20 @@ import { tabStorage } from '../browser-storage.ts';
 import { ensembleKey } from '../http/address.ts';
 import type { TreeSearch } from '../url/tree-search.ts';
 
+/** The keys of the first rows in view, and the index that the first one had. */
+export interface Place {
+  readonly at: number;
+  readonly keys: readonly string[];
+}
+
 /** The parts of the user's place in Tree that are not in the URL. */
 interface TreeLocation {
   /** The expanded znodes. */
   readonly open: readonly string[];
-  /** The first row in view with its index, and the znode that was open. */
-  readonly top: { readonly path: string; readonly at: number; readonly cursor: string };
-  /** The first row in view of each recently scrolled table, oldest first. */
-  readonly tables: readonly (readonly [table: string, at: number])[];
+  /** The rows in view in the tree, and the znode that was open. */
+  readonly treePlace: Place & { readonly cursor: string };
+  /** The rows in view in each recently scrolled table, oldest first. */
+  readonly tablePlaces: readonly (readonly [table: string, place: Place])[];
   readonly address: TreeSearch;
 }
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { findSuccessor, measureShift } from '../../../src/shared/ui/table/row-shift.ts';
+import { findSuccessor, measureShift } from '../../../src/shared/ui/layout/row-shift.ts';
 import type { Lines } from '../../../src/shared/ui/table/types.ts';
 
 const numbered = (prefix: string, length: number): string[] =>

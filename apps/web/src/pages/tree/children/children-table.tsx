@@ -15,6 +15,7 @@ import { cellsOf } from '../../../shared/sibling-labels.ts';
 import { useStore } from '../../../shared/store.ts';
 import { focusAfter } from '../../../shared/ui/keyboard/navigation-focus.ts';
 import { useIsPhone } from '../../../shared/ui/layout/use-is-phone.ts';
+import type { PlaceStore } from '../../../shared/ui/layout/use-placed-rows.ts';
 import { showToast } from '../../../shared/ui/overlays/toast.ts';
 import type { PagedRows } from '../../../shared/ui/table/long-table.tsx';
 import { pathOf, useHeldRows } from '../../../shared/ui/table/use-held-rows.ts';
@@ -28,10 +29,18 @@ import { useListedRows } from '../selection/use-selection-count.ts';
 import css from '../sheet/sheet.module.css';
 import { Sheet } from '../sheet/sheet.tsx';
 import type { SheetRow } from '../sheet/sheet-row.ts';
+import { tablePlace } from '../sheet/table-place.ts';
 import { cellControl } from '../sheet/value-cell.tsx';
 import { useChildrenTexts } from './en.ts';
 import { useLiveRows } from './use-live-rows.ts';
-import { type Arrival, type NextListing, pagesBetween, useNextListing } from './use-next-listing.ts';
+import {
+  type Arrival,
+  choosePaths,
+  type NextListing,
+  pagesBetween,
+  useNextListing,
+  usePlaces,
+} from './use-next-listing.ts';
 
 const CELL_PX = 7.3;
 /** Most characters of a name that are shown beside long values, and beside short ones. */
@@ -82,7 +91,7 @@ export function ChildrenTable(props: ChildrenTableProps) {
   const isPhone = useIsPhone();
   const selection = useSelection();
   const question = path + JSON.stringify({ ...query, listing: null });
-  const { loaded, inView, error, ...paging } = usePages(props, question);
+  const { loaded, inView, error, place, ...paging } = usePages(props, question);
   // The columns follow all children, so that filtering and sorting do not move them.
   const all = useQuery({
     ...listingRowsQuery({ listing: query.listing }, 0),
@@ -144,6 +153,7 @@ export function ChildrenTable(props: ChildrenTableProps) {
       rows={first && { ...paging, at, subscribe }}
       rowData={(row) => ({ 'data-child': nameOf(row.path), 'data-deleted': row.isDeleted })}
       question={question}
+      place={place}
       loading={t('loading')}
       empty={props.empty}
       error={props.error ?? error}
@@ -217,14 +227,32 @@ function usePages(props: ChildrenTableProps, question: string) {
     isShort,
     isSettled,
   });
+  const { place, stored, isLocating } = useStoredPlace(props, question);
   return {
+    ...{ place, isLocating },
     loaded,
     onRange,
     count: isShort ? top.rows.length : matches,
     held: top.waiting > 0 ? top : held,
     inView,
-    placeOf: (key: string) => places?.get(key),
+    placeOf: (key: string) => places?.get(key) ?? stored.get(key),
     indexOf: (key: string) => [...loaded].find(([, row]) => row.path === key)?.[0] ?? -1,
     error: results.find(({ error }) => error !== null)?.error ?? null,
   };
+}
+
+/** Locates the rows at which the user left this table, until the table has returned to them. */
+function useStoredPlace({ query, isSettled }: ChildrenTableProps, question: string) {
+  const store = tablePlace(question);
+  const [sought, setSought] = useState(store.get);
+  const paths = isSettled ? choosePaths({ inView: sought?.keys ?? [], cursor: undefined }) : [];
+  const { located, places } = usePlaces(query, paths);
+  const place: PlaceStore = {
+    get: store.get,
+    set(next) {
+      setSought(null);
+      store.set(next);
+    },
+  };
+  return { place, stored: places, isLocating: !isSettled || (paths.length > 0 && located.isPending) };
 }

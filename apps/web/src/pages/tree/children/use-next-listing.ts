@@ -47,16 +47,7 @@ export function useNextListing(
   const nextQuery = { ...query, listing: next?.id ?? '' };
   const isNeeded = next !== undefined && next.id !== query.listing && rows.isSettled;
   const paths = isNeeded && !(rows.isShort && next.total <= LISTING_PAGE) ? choosePaths(rows) : [];
-  const located = useQuery({
-    ...listingRowsQuery({ ...nextQuery, locate: paths.map(nameOf).join('/') }, 0),
-    enabled: paths.length > 0,
-  });
-  const places = new Map(
-    paths.flatMap((path, nth) => {
-      const place = located.data?.places?.[nth] ?? null;
-      return place === null ? [] : [[path, place] as const];
-    }),
-  );
+  const { located, places } = usePlaces(nextQuery, paths);
   const reach = rows.inView.length;
   const last = (located.data?.matches ?? 0) - 1;
   const pages = [...places.values()].flatMap((place) =>
@@ -74,6 +65,21 @@ export function useNextListing(
   });
 }
 
+/** Asks for the indexes of some rows in a listing. */
+export function usePlaces(query: ListingRowsQuery, paths: readonly string[]) {
+  const located = useQuery({
+    ...listingRowsQuery({ ...query, locate: paths.map(nameOf).join('/') }, 0),
+    enabled: paths.length > 0,
+  });
+  const places = new Map(
+    paths.flatMap((path, nth) => {
+      const place = located.data?.places?.[nth] ?? null;
+      return place === null ? [] : [[path, place] as const];
+    }),
+  );
+  return { located, places };
+}
+
 /** Returns the pages that contain the rows from one index to another, inclusive. */
 export function pagesBetween(low: number, high: number): number[] {
   const first = Math.floor(low / LISTING_PAGE);
@@ -81,7 +87,7 @@ export function pagesBetween(low: number, high: number): number[] {
 }
 
 /** Chooses the cursor's row, and rows from all over the view, because some may be gone or sort elsewhere. */
-function choosePaths({ inView, cursor }: UserRows): string[] {
+export function choosePaths({ inView, cursor }: Pick<UserRows, 'inView' | 'cursor'>): string[] {
   const step = Math.ceil(inView.length / LOCATED_ROWS_MAX);
   const spread = inView.filter((_, nth) => nth % step === 0);
   let chars = 0;

@@ -12,7 +12,6 @@
 
 import { type MouseEvent, type PointerEvent, useEffect, useRef, useState } from 'react';
 import { useStore } from '../../../shared/store.ts';
-import { treeLocation } from '../../../shared/stores/tree-location.ts';
 import { useIsPhone } from '../../../shared/ui/layout/use-is-phone.ts';
 import { LongTable, type LongTableProps, type PagedRows } from '../../../shared/ui/table/long-table.tsx';
 import type { Column } from '../../../shared/ui/table/table.tsx';
@@ -27,12 +26,10 @@ import { useFactColumns } from './fact-columns.tsx';
 import { useReportListedEdits } from './listed-edits.ts';
 import css from './sheet.module.css';
 import type { SheetRow } from './sheet-row.ts';
+import { tablePlace } from './table-place.ts';
 import { useCells } from './use-cells.ts';
 import { type PickSource, usePicking } from './use-picking.ts';
 import { ValueCell } from './value-cell.tsx';
-
-/** This many tables keep their scroll position. */
-const RETAINED_TABLES_MAX = 30;
 
 interface SheetProps extends Omit<LongTableProps<SheetRow>, 'columns'> {
   readonly rows: PagedRows<SheetRow> | undefined;
@@ -132,7 +129,7 @@ export function Sheet({ name, facts, mark = '', picking, onUse, ...table }: Shee
         onCursorLost={() => cells.setColumn('name')}
         onOpen={(row) => (column === 'value' && cells.open(row)) || onOpen(row)}
         isBusy={table.isBusy === true || selection.isPending}
-        scroll={rememberedScroll(table.question)}
+        place={table.place ?? tablePlace(table.question)}
         {...(!isPast && {
           selection,
           // Ignore keys while the selection is loading. Otherwise, Delete would act on one row instead of all selected
@@ -149,16 +146,4 @@ export function Sheet({ name, facts, mark = '', picking, onUse, ...table }: Shee
       />
     </div>
   );
-}
-
-function rememberedScroll(table: string): NonNullable<LongTableProps<SheetRow>['scroll']> {
-  return {
-    get first() {
-      return new Map(treeLocation.get('tables')).get(table) ?? 0;
-    },
-    onTop(at) {
-      const others = treeLocation.get('tables')?.filter(([each]) => each !== table) ?? [];
-      treeLocation.set('tables', [...others.slice(1 - RETAINED_TABLES_MAX), [table, at]]);
-    },
-  };
 }

@@ -8,8 +8,7 @@ import {
   useSyncExternalStore,
 } from 'react';
 import { useIsPhone } from '../layout/use-is-phone.ts';
-import { useRowWindow } from '../layout/use-row-window.ts';
-import { findSuccessor, measureShift, type RenderedView } from './row-shift.ts';
+import { type PlaceStore, usePlacedRows } from '../layout/use-placed-rows.ts';
 import { indexLines } from './table.tsx';
 import { TableFrame, TableStates } from './table-frame.tsx';
 import { isGridOf, TableLine, type TableLineProps, type TableView } from './table-line.tsx';
@@ -28,6 +27,8 @@ export interface PagedRows<Row> {
   readonly placeOf?: Lines<Row>['placeOf'];
   /** Set while the rows are still being collected. A table at its top stays there meanwhile. */
   readonly isFilling?: boolean;
+  /** Set until `placeOf` knows the rows of the stored place. */
+  readonly isLocating?: boolean;
   /** Limits sorting to the columns with these ids. */
   readonly sortable?: readonly string[];
   /** Reports that `at` returns another object for some rows. Only those are rendered again. */
@@ -43,8 +44,8 @@ export interface LongTableProps<Row> extends CommonProps<Row> {
   readonly rows: readonly Row[] | PagedRows<Row> | undefined;
   /** Names the question that the rows answer. The table returns to its top when this changes. */
   readonly question?: string;
-  /** The index of the first row in view when the table appears, and the receiver of each later one. */
-  readonly scroll?: { readonly first: number; readonly onTop: (at: number) => void };
+  /** Lets the table return to its rows when it appears again. */
+  readonly place?: PlaceStore;
   /** Lets the page move the cursor. */
   readonly cursorRef?: Ref<Cursor<Row>>;
   /** Runs when the cursor has moved to another row because its own was removed. */
@@ -106,24 +107,17 @@ function Window<Row>({ props, model, hold, lines, paged }: WindowProps<Row>) {
   // As `--line-px` in the style sheet.
   const rowPx = isPhone ? 44 : 28;
   const order = JSON.stringify([props.question, model.sort, model.filter]);
-  const staysAtTop = paged === undefined || paged.isFilling === true || props.isBusy === true;
-  const rendered = useRef<RenderedView<Row> & { readonly order: string; readonly staysAtTop: boolean }>(null);
-  const before = rendered.current?.order === order ? rendered.current : null;
-  const { top, fit, from, to, beforePx, afterPx, reveal, startAt, measure } = useRowWindow({
-    box,
-    count,
-    rowPx,
+  const { from, to, beforePx, afterPx, reveal, successorOf, measure } = usePlacedRows({
+    ...{ box, lines, order, rowPx },
     headPx: rowPx,
     hasCostlyRows: true,
-    shift: before === null ? 0 : measureShift(before, lines, box.current, staysAtTop || before.staysAtTop),
+    staysAtTop: paged === undefined || paged.isFilling === true || props.isBusy === true,
+    getCursor: (): number => (cursor.isChosen ? cursor.at : -1),
+    store: props.place,
+    isFilling: () => paged?.isFilling === true || paged?.isLocating === true,
+    onReturn: (at) => cursor.put(at),
   });
-  const cursor = useCursor(props, lines, {
-    reveal,
-    successorOf: (at) => (before === null ? at : findSuccessor(before.lines, lines, at)),
-  });
-  useLayoutEffect(() => {
-    rendered.current = { lines, top, fit, cursor: cursor.isChosen ? cursor.at : -1, order, staysAtTop };
-  });
+  const cursor: Cursor<Row> = useCursor(props, lines, { reveal, successorOf });
   const onCursorLost = useEffectEvent(() => props.onCursorLost?.());
   useLayoutEffect(() => {
     if (cursor.losses > 0) onCursorLost();
@@ -132,14 +126,6 @@ function Window<Row>({ props, model, hold, lines, paged }: WindowProps<Row>) {
   const view: TableView<Row> = { props, model, cursor, isGrid: isGridOf(props) };
   const isUneven = (isPhone && props.isStacked) || model.columns.some(({ fit }) => fit === 'wrap');
   useEffect(() => onRange?.(from, to, cursor.at), [onRange, from, to, cursor.at]);
-  const savedTop = useRef<number | null>(null);
-  useEffect(() => {
-    if (savedTop.current === null) {
-      const first = Math.min(props.scroll?.first ?? 0, count - 1);
-      if (first > 0) for (const moveTo of [startAt, cursor.put]) moveTo(first);
-    } else if (savedTop.current !== top) props.scroll?.onTop(top);
-    savedTop.current = top;
-  });
   const ordered = useRef(order);
   useEffect(() => {
     if (ordered.current === order) return;

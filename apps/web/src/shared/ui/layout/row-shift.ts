@@ -1,13 +1,14 @@
-// A long table scrolls by pixels, so rows that are added or removed above the view would move the rows in it. These
+// A long list scrolls by pixels, so rows that are added or removed above the view would move the rows in it. These
 // functions compare the lines that were last rendered with the current ones, by key.
 //
 // - The anchor is the visible row that keeps its position on the screen.
-// - The shift is the change of the anchor's index. The table scrolls by as many rows.
+// - The shift is the change of the anchor's index. The list scrolls by as many rows.
 //
 // For example, the view starts at n3000, and 300 earlier rows are added. The shift is 300, and the view still starts
 // at n3000.
 
-import type { Lines } from './types.ts';
+import type { Place } from '../../stores/tree-location.ts';
+import type { Lines } from '../table/types.ts';
 
 /** Most removed rows that are skipped in search of a remaining one. Each costs a search of all lines. */
 const SKIPPED_ROWS_MAX = 1_000;
@@ -15,7 +16,10 @@ const SKIPPED_ROWS_MAX = 1_000;
 /** Number of rows on each side of the view by which a visible row that sorts elsewhere now is recognized. */
 const NEIGHBORS = 8;
 
-/** The state of a table at its last render. */
+/** Number of rows by whose keys a place is found again. */
+const PLACE_ROWS = 8;
+
+/** The state of a list at its last render. */
 export interface RenderedView<Row> {
   readonly lines: Lines<Row>;
   /** Index of the first row in view. */
@@ -45,11 +49,11 @@ export function findSuccessor<Row>(before: Lines<Row>, lines: Lines<Row>, at: nu
 }
 
 /**
- * Returns the number of rows by which a table must scroll to keep showing the rows of `view`. At its top, a table shows
+ * Returns the number of rows by which a list must scroll to keep showing the rows of `view`. At its top, a list shows
  * new first rows instead, unless they would push all others out of the view.
  *
  * @param box the element that scrolls
- * @param staysAtTop whether a table at its top stays there even then
+ * @param staysAtTop whether a list at its top stays there even then
  */
 export function measureShift<Row>(
   view: RenderedView<Row>,
@@ -76,6 +80,23 @@ export function measureShift<Row>(
   if (cursor === undefined || cursor.to < top + shift + fit) return shift;
   // New rows inside the view would push the cursor out. Follow it, unless that moves rows under the pointer.
   return box?.matches(':hover') ? shift : cursor.to - cursor.from;
+}
+
+export function describePlace<Row>(lines: Lines<Row>, at: number): Place {
+  const first = Array.from({ length: PLACE_ROWS }, (_, nth) => lines.at(at + nth));
+  const loaded = first.findIndex((line) => line?.row === undefined);
+  return { at, keys: first.slice(0, loaded < 0 ? undefined : loaded).map((line) => line?.key ?? '') };
+}
+
+/** Returns the index at which a list shows the rows of an earlier place; null if it knows none of them. */
+export function findPlace<Row>({ keys }: Place, lines: Lines<Row>): number | null {
+  const moves = keys.flatMap((key, from) => {
+    const index = lines.indexOf(key);
+    const to = index >= 0 ? index : lines.placeOf?.(key);
+    return to === undefined ? [] : [{ from, to }];
+  });
+  const [anchor] = withoutReordered(moves, moves);
+  return anchor === undefined ? null : Math.max(0, anchor.to - anchor.from);
 }
 
 /** Keeps the rows that have passed the fewest others, so that the view does not follow one that sorts elsewhere now. */
