@@ -1,6 +1,7 @@
 import { runs } from '../harness/runs.ts';
 import { CrowdedFolder } from './live-walk/crowded-folder.ts';
 import { CrowdedWalk } from './live-walk/crowded-walk.ts';
+import { createHastyTree, HastyWalk } from './live-walk/hasty-walk.ts';
 import { SheetWalk } from './live-walk/sheet-walk.ts';
 import { createWalkTree, exposeSocket, Walk, type WalkSite } from './live-walk/walk.ts';
 import { LAPTOP } from './page-checks.ts';
@@ -54,6 +55,22 @@ test('among 5,000 children, a table keeps its place while hundreds of earlier ro
   const folder = new CrowdedFolder(other);
   for (let seed = first; seed < first + count; seed += 1)
     await new CrowdedWalk(page, `${vivarium.origin}/c/local`, folder, seed).run();
+});
+
+test('a user who never waits loses neither typed text nor the place in a list @ci', async ({
+  page,
+  vivarium,
+  other,
+}) => {
+  const first = Number(process.env.VIVARIUM_WALK_SEED ?? 1);
+  const count = runs(2);
+  test.setTimeout(300_000 + count * 60_000);
+  await page.setViewportSize(LAPTOP);
+  await createHastyTree(other);
+  await vivarium.open(page, '/favicon.svg');
+  const folder = new CrowdedFolder(other);
+  for (let seed = first; seed < first + count; seed += 1)
+    await new HastyWalk(page, `${vivarium.origin}/c/local`, folder, seed).run();
 });
 
 test('sorted by the last change, a table stays with its rows when one of them changes @ci', async ({

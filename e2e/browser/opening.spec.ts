@@ -85,6 +85,7 @@ test('overlapping clicks show each value under its own path, and keys reach only
   await pressOn(row(page, '/o/c'), 0);
   await expect(page.getByTestId('node-path')).toHaveText('/o/c');
   await pressOn(page.getByText('Loading znode…'));
+  await page.keyboard.press('Control+End');
   await page.keyboard.type('77');
   releaseC();
   await expect(editor(page)).toBeFocused();
@@ -143,7 +144,7 @@ test('going back takes the focus off the previous value’s controls, and its un
   await expect(page.getByTestId('editor-state')).toHaveAttribute('data-state', 'clean');
 });
 
-test('keys typed into the frame of a loading value become a draft of that znode @ci', async ({
+test('keys typed for the end of a loading value become its draft, and those left behind can be copied @ci', async ({
   page,
   other,
 }) => {
@@ -154,7 +155,9 @@ test('keys typed into the frame of a loading value become a draft of that znode 
   await page.keyboard.type('left behind');
   await pressOn(row(page, '/o/c'));
   await expect(page.getByTestId('node-path')).toHaveText('/o/c');
+  await expect(page.getByTestId('toast')).toContainText('/o/b was loading was not added: left behind');
   await pressOn(frame);
+  await page.keyboard.press('Control+End');
   // Outside a field, "g h" and "?" are shortcuts.
   await page.keyboard.type('gh ?\nxy');
   await page.keyboard.press('Backspace');
@@ -164,7 +167,6 @@ test('keys typed into the frame of a loading value become a draft of that znode 
   await expect(editor(page)).toBeFocused();
   await page.keyboard.type('!');
   releaseB();
-  await expect(page.getByTestId('edits')).toContainText(/2 unsaved changes.*2 are in o/);
   await page.keyboard.press('Control+s');
   await pressOn(page.getByRole('dialog').locator('[data-main]:enabled'));
   await expect(page.getByTestId('edits')).toBeHidden();
@@ -174,7 +176,24 @@ test('keys typed into the frame of a loading value become a draft of that znode 
       .toString()
       .replace(textOf(NAMES[at]!), ''),
   );
-  expect(added).toEqual(['', 'left behind', 'gh ?\nx0123456789!']);
+  expect(added).toEqual(['', '', 'gh ?\nx0123456789!']);
+});
+
+test('text typed onto lines that have not loaded is not placed, and keeps taking the keys @ci', async ({
+  page,
+}) => {
+  const release = await holdReads(page, '/o/b');
+  await pressOn(row(page, '/o/b'));
+  await pressOn(page.locator('[role=tabpanel] div:has(> p.note)'));
+  await page.keyboard.type('ga');
+  release();
+  await expect(editor(page)).toContainText('value of b');
+  await page.keyboard.type('teway');
+  await expect(page.getByRole('textbox', { name: /^This text was not added/ })).toHaveValue('gateway');
+  await pressOn(editor(page).locator('.cm-line').first());
+  await expect(page.getByTestId('toast')).toContainText('was not added: gateway');
+  await expect(editor(page)).toBeFocused();
+  await expect(page.getByTestId('edits')).toBeHidden();
 });
 
 test('a tap on a znode that arrives at once renders no loading state, and the next key is meant for it @ci', async ({
@@ -209,6 +228,7 @@ test('Enter on a znode that follows a table takes the keys to its loading value,
   const release = await holdReads(page, '/o/b');
   await pressOn(row(page, '/o/b'));
   await page.keyboard.press('Enter');
+  await page.keyboard.press('Control+End');
   await page.keyboard.type('cab');
   const frames = page.locator('[role=tabpanel] div:has(> div > .cm-editor, > p.note)');
   const loading = await frames.last().boundingBox();
@@ -224,7 +244,7 @@ async function enterLoading(page: Page, path: string): Promise<() => void> {
   const release = await holdReads(page, path);
   await pressOn(row(page, path));
   await page.keyboard.press('Enter');
-  await expect(page.getByRole('textbox', { name: 'Loading znode…' })).toBeFocused();
+  await expect(page.getByRole('textbox', { name: 'Typed while loading' })).toBeFocused();
   return release;
 }
 
@@ -245,7 +265,7 @@ test('Ctrl+A, typing and Ctrl+S replace and review a value that is still loading
 
 test('a selection that is left again replaces nothing of a loading value @ci', async ({ page }) => {
   const release = await enterLoading(page, '/o/b');
-  for (const key of ['x', 'Control+a', 'End', 'y']) await page.keyboard.press(key);
+  for (const key of ['Control+End', 'x', 'Control+a', 'End', 'y']) await page.keyboard.press(key);
   release();
   await expect(editor(page).locator('.cm-line').last()).toHaveText('xy');
   await page.keyboard.press('Control+Home');
@@ -259,6 +279,8 @@ test('text typed for a znode that turns out to be deleted can be copied @ci', as
   expect(await mayLeave()).toBe(false);
   await other.delete('/o/b');
   release();
+  await expect(page.getByRole('textbox', { name: /^This text was not added/ })).toHaveValue('precious');
+  await page.keyboard.press('Escape');
   await expect(page.getByTestId('toast')).toContainText(
     'What you typed while /o/b was loading was not added',
   );

@@ -10,6 +10,7 @@ import { expect, test } from './test.ts';
 
 const PASSWORD = 'correct horse battery';
 const CLIENT_SECRET = 'a-secret_with.marks+and/more';
+const NO_ACCESS = 'you do not have access to it';
 const GROUPS = { operator: ['/sre'], viewer: ['/dev/backend'], outsider: [], leaver: ['/sre'] };
 
 let keycloak: Keycloak;
@@ -122,7 +123,7 @@ test("a user's Keycloak groups decide the role @release", async ({ browser }) =>
   expect(await getRole(await browser.newPage(), 'viewer')).toBe('viewer');
   const page = await browser.newPage();
   await signIn(page, `${origin}/c/prod`, 'outsider');
-  await expect(page.getByText('outsider@example.com')).toBeVisible();
+  await expect(page.getByText(NO_ACCESS)).toBeVisible();
   await expect(page.locator('[data-link=live]')).toHaveCount(0);
 });
 
@@ -136,7 +137,7 @@ test('signing out ends the Keycloak session, and a group change applies at the n
   expect(await countSessions('leaver')).toBe(0);
   await keycloak.admin('DELETE', '/users/leaver/groups/sre');
   await signIn(page, `${origin}/c/prod`, 'leaver');
-  await expect(page.getByText('leaver@example.com')).toBeVisible();
+  await expect(page.getByText(NO_ACCESS)).toBeVisible();
   await expect(page.locator('[data-link=live]')).toHaveCount(0);
 });
 

@@ -2,6 +2,7 @@ import { type HTMLAttributes, type ReactNode, Suspense, useEffect, useRef } from
 import { WriteConfirmation } from '../shared/confirmation/write-confirmation.tsx';
 import { useTranslate } from '../shared/i18n/language.ts';
 import { Button } from '../shared/ui/controls/button.tsx';
+import { followInput } from '../shared/ui/keyboard/input-pause.ts';
 import { keepFocus, parkFocus } from '../shared/ui/keyboard/keep-focus.ts';
 import { useIsPhone } from '../shared/ui/layout/use-is-phone.ts';
 import { ToastLine } from '../shared/ui/overlays/toast-line.tsx';
@@ -44,6 +45,7 @@ export function Shell(props: ShellProps) {
   const isPhone = useIsPhone();
   const main = useRef<HTMLElement>(null);
   useEffect(keepFocus, []);
+  useEffect(followInput, []);
   return (
     <div className={css.frame} data-lamp={isLeaderless ? 'out' : 'lit'} {...rest}>
       <header className={css.top} data-band={isLoud}>

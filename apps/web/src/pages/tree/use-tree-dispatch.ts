@@ -8,6 +8,8 @@ import type { PopupPosition } from '../../shared/ui/overlays/popup.tsx';
 import { useTreeParams } from '../../shared/url/use-tree-params.ts';
 import { rowMenu } from './actions/pending-action.ts';
 import { useActionKeys } from './actions/use-action-keys.ts';
+import { openEditor } from './node/draft.ts';
+import { holdForValue } from './node/value-typing.ts';
 import { afterPress, pressNode } from './pressed-node.ts';
 import { leaveSelection, selectionStore, setSelection, steppedTo } from './selection/selected.ts';
 import { EMPTY_SELECTION, hasPath, isInCharge } from './selection/selection.ts';
@@ -40,7 +42,7 @@ export function useTreeDispatch(
     afterPress(path, () => {
       leaveSelection();
       steppedTo.set(path === cursor ? null : path);
-      void go({ path, ...(isPhone && { pane: 'node' }) });
+      return go({ path, ...(isPhone && { pane: 'node' }) });
     });
   };
   const openMenu = (path: string, pointer: PopupPosition | undefined): void => {
@@ -54,6 +56,13 @@ export function useTreeDispatch(
     setSelection({ ...selectionStore.get(), isDismissed: true });
     steppedTo.set(path === cursor ? null : path);
     void go({ path, pane: search.pane }, true);
+  };
+  const edit = (): void => {
+    const navigation = go({ tab: 'data', pane: 'node' }, true);
+    // The next keys are meant for the editor, also if it is not there yet.
+    const path = steppedTo.get() ?? cursor;
+    if (openEditor.get()?.path === path && !isPhone) document.getElementById('editor')?.focus();
+    else holdForValue(path, undefined, navigation);
   };
   return (next) => {
     switch (next.type) {
@@ -81,9 +90,7 @@ export function useTreeDispatch(
       case 'filter':
         return document.getElementById('tree-search')?.focus();
       case 'edit':
-        return void go({ tab: 'data', pane: 'node' }, true).then(() =>
-          document.querySelector<HTMLElement>('#editor, [data-early-input]')?.focus(),
-        );
+        return edit();
       case 'actions':
         return openMenu(next.path, next.at);
       default:

@@ -88,6 +88,12 @@ export const en = {
   'narrowed.text': ({ time }) =>
     `At ${time}, znodes were changing faster than Vivarium could keep up with. Updates to other znodes and applications will be delayed until the write rate drops.`,
   'version.newer': 'A newer version of the dashboard is available.',
+  'held.dialog': 'the dialog',
+  'held.waiting': 'Typed while loading',
+  'held.refused': 'This text was not added. Copy it, and paste it where it belongs.',
+  'held.offer': ({ name, text }) => `What you typed while ${name} was loading was not added: ${text}`,
+  'held.copy': 'Copy your text',
+  'held.copied': 'Text copied',
   'part.fault': 'This part of the page could not be loaded. Reload the page to try again.',
   'session.noId': ({ n }) => `ID unavailable (#${n})`,
   'sight.link': 'How to see more',

@@ -85,6 +85,12 @@ export const zh = {
   'narrowed.text': ({ time }) =>
     `${time} 时 znode 变更过快，Vivarium 来不及接收。写入回落之前，其他 znode 和应用的信息会延迟更新。`,
   'version.newer': '控制台有新版本可用。',
+  'held.dialog': '对话框',
+  'held.waiting': '加载期间输入的内容',
+  'held.refused': '这段内容没有加入。请复制后粘贴到需要的位置。',
+  'held.offer': ({ name, text }) => `加载期间输入的内容没有加入（${name}）：${text}`,
+  'held.copy': '复制输入的内容',
+  'held.copied': '已复制',
   'part.fault': '无法加载页面的这一部分。请重新加载页面后再试。',
   'session.noId': ({ n }) => `ID 不可见（#${n}）`,
   'sight.link': '如何启用',

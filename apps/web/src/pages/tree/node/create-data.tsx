@@ -28,7 +28,7 @@ export function DataField({ id, data, onData }: DataProps & { readonly id: strin
     if (event.nativeEvent.isComposing || key === 'Shift') return;
     // The first Esc only releases Tab.
     if (key === 'Escape' && indents && !isEscaped.current) event.preventDefault();
-    if (indents && !mayLeave.current) indentOnTab(event);
+    if (indents && !mayLeave.current) indentOnTab(event.nativeEvent);
     isEscaped.current = key === 'Escape';
     mayLeave.current = key === 'Escape' || (key === 'Tab' && !event.defaultPrevented);
   };

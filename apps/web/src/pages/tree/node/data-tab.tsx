@@ -72,12 +72,7 @@ export function DataTab({ node, canWrite, isPast = false, isRevealed = false, lo
       onChoose={choose}
     />
   );
-  if (loadingPath !== undefined)
-    return (
-      <LoadingEditor path={loadingPath} canWrite={canWrite}>
-        {chain}
-      </LoadingEditor>
-    );
+  if (loadingPath !== undefined) return <LoadingEditor path={loadingPath}>{chain}</LoadingEditor>;
   return (
     <div className={css.data}>
       <div className={`row ${css.bar}`}>

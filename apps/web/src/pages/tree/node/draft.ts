@@ -5,7 +5,7 @@ import { isMultiline } from '../../../shared/line-end.ts';
 import { createStore } from '../../../shared/store.ts';
 import type { Draft } from '../../../shared/stores/drafts.ts';
 import type { ViewParam } from '../../../shared/url/tree-search.ts';
-import type { Caret } from './plain-area.tsx';
+import type { Caret, Point } from './plain-area.tsx';
 
 const CELL_CHARS_MAX = 2_000;
 
@@ -90,4 +90,7 @@ export const openEditor = createStore<{
   /** The text as the editor shows it, which for JSON is formatted. */
   readonly shown: string;
   readonly moveCaret: (offset: number) => void;
+  readonly focusAt: (at: Caret | Point) => void;
+  /** Replaces the text as if it had been typed; null if the editor takes no text. */
+  readonly type: ((text: string) => void) | null;
 } | null>(null);

@@ -11,20 +11,17 @@ import {
 import { type KeyboardEvent, useEffect, useLayoutEffect, useMemo, useReducer, useRef, useState } from 'react';
 import { useUnlockPrompt } from '../../../shared/guard/unlock-step.ts';
 import { useWriteDisabledReason } from '../../../shared/stores/disabled-reason.ts';
-import { drafts } from '../../../shared/stores/drafts.ts';
 import { Button } from '../../../shared/ui/controls/button.tsx';
 import { isFocusLost } from '../../../shared/ui/keyboard/keep-focus.ts';
 import { LazyBoundary } from '../../../shared/ui/loading/lazy-boundary.tsx';
 import { useNodeTexts } from '../en.ts';
 import { ConflictView } from '../save/conflict-view.tsx';
-import { saveRequest } from '../save/save-state.ts';
 import { useWaitingChange } from '../save/waiting-saves.ts';
 import { isSaveKey } from '../sheet/cell-input.tsx';
 import { CodeArea } from './code/lazy-code-area.ts';
 import { continuedDrafts, openEditor } from './draft.ts';
-import { isEdit, takeEarlyInput, withEarlyInput } from './early-input.ts';
 import css from './node.module.css';
-import { type Caret, PlainArea } from './plain-area.tsx';
+import { type Caret, PlainArea, type Point } from './plain-area.tsx';
 import { type DraftSource, useDraft } from './use-draft.ts';
 import { useFormatted } from './use-formatted.ts';
 import { useValueTexts } from './value/en.ts';
@@ -55,31 +52,34 @@ function useEditing(props: EditorProps) {
   const bytes = encoded instanceof Uint8Array ? encoded : null;
   const model = draft.text.includes('\n') ? draft.text : draft.baseText;
   const lineBreak = useMemo(() => (isFormatted ? '\n' : lineBreakOf(model)), [isFormatted, model]);
-  const caret = useRef<Caret | null>(continuedDrafts.get(draft) ?? null);
+  const caret = useRef<Caret | Point | null>(continuedDrafts.get(draft) ?? null);
   useEffect(() => void continuedDrafts.delete(draft), [draft]);
   const [focusings, focus] = useReducer((count: number) => count + 1, 0);
   useEffect(() => {
     // The button that was pressed is gone, and has left the focus nowhere.
     if (focusings > 0 && isFocusLost()) document.getElementById('editor')?.focus();
   }, [focusings]);
+  const focusAt = (at: Caret | Point): void => {
+    caret.current = at;
+    focus();
+  };
   const show = (at: number): void => {
     // The editor counts a line break as one character.
     const anchor = at - (lineBreak.length - 1) * (placeIn(shown, at).line - 1);
-    caret.current = { anchor, head: anchor };
-    focus();
+    focusAt({ anchor, head: anchor });
   };
   useLayoutEffect(() => {
-    const early = takeEarlyInput(node.path, props.canWrite && opened.format !== 'hex');
-    if (early === undefined) return;
-    if (isEdit(early)) type(withEarlyInput(shown, early, lineBreak));
-    if (early.wantsReview && drafts.get(node.path) !== undefined) saveRequest.set('review');
-    if (!early.hasFocus) return;
-    caret.current = { anchor: early.selectsAll ? 0 : Infinity, head: Infinity };
-    focus();
-  });
-  useLayoutEffect(() => {
     const flush = (): void => editing.typing.flush.current?.();
-    openEditor.set({ path: node.path, node, flush, shown, moveCaret: show });
+    const canType = props.canWrite && opened.format !== 'hex';
+    openEditor.set({
+      path: node.path,
+      node,
+      flush,
+      shown,
+      moveCaret: show,
+      focusAt,
+      type: canType ? type : null,
+    });
     return () => openEditor.set(null);
   });
   return {

@@ -1,4 +1,3 @@
-import type { KeyboardEvent } from 'react';
 import { typeInto } from '../../../shared/ui/keyboard/type-into.ts';
 
 /** Returns what one level of indentation is in a text: a tab, four blanks or, by default, two. */
@@ -8,8 +7,9 @@ export function indentUnitOf(text: string): string {
 }
 
 /** Makes Tab indent in a text area, and Shift Tab outdent. A selection is indented line by line. */
-export function indentOnTab(event: KeyboardEvent<HTMLTextAreaElement>): void {
-  const { currentTarget: area, key, shiftKey } = event;
+export function indentOnTab(event: KeyboardEvent): void {
+  const { key, shiftKey } = event;
+  const area = event.target as HTMLTextAreaElement;
   if (key !== 'Tab' || area.readOnly || event.ctrlKey || event.altKey || event.metaKey) return;
   event.preventDefault();
   const { value, selectionStart: start, selectionEnd: end } = area;

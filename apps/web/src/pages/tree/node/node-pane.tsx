@@ -1,5 +1,5 @@
 import { Plus } from 'lucide-react';
-import { useMemo } from 'react';
+import { useLayoutEffect, useMemo } from 'react';
 import { WriteButton } from '../../../shared/guard/write-button.tsx';
 import { faultOf } from '../../../shared/http/fault.ts';
 import { MeaningLine } from '../../../shared/impact/impact.tsx';
@@ -24,11 +24,13 @@ import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
 import { MenuButton } from '../actions/znode-menu.tsx';
 import { useNodeTexts } from '../en.ts';
 import { isMaximised } from '../maximised.ts';
+import { noteShown } from '../pressed-node.ts';
 import css from './node.module.css';
 import { NodeCaption, NodeHead } from './node-head.tsx';
 import { NodeTabs } from './node-tabs.tsx';
 import { ReadFailureNote } from './read-failure-note.tsx';
 import { type Template, templateOf } from './template.ts';
+import { useValueTyping } from './value-typing.ts';
 
 export interface NodePaneProps {
   /** Opens the dialog for a new child, optionally with a name. */
@@ -44,6 +46,8 @@ export function NodePane({ onCreate }: NodePaneProps) {
   const needsRead = search.tab === 'acl' || search.tab === 'stat';
   const node = useEarliestNode(needsRead ? null : path, query);
   const isSkimmed = useIsSkimmed(path);
+  useValueTyping(path, isSkimmed || (node === undefined && query.isPending));
+  useLayoutEffect(() => noteShown(path), [path]);
   const isGone = query.error !== null && faultOf(query.error).code === 'NONODE' && node !== undefined;
   const isAway =
     isGone || (node === undefined && query.error !== null && faultOf(query.error).code !== 'NOAUTH');

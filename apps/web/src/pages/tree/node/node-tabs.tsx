@@ -112,7 +112,7 @@ function DataContent({ path, node, ...props }: NodeTabsProps) {
   const last = useRef<NodeView>(undefined);
   if (node !== undefined) last.current = node.isMasked === true ? undefined : node;
   if (node?.isMasked === true) return <MaskedDataTab key={node.path} node={node} {...props} />;
-  if (last.current === undefined) return <FirstLoading path={path} canWrite={props.canWrite} />;
+  if (last.current === undefined) return <FirstLoading path={path} />;
   return (
     <DataTab
       {...props}
@@ -124,10 +124,10 @@ function DataContent({ path, node, ...props }: NodeTabsProps) {
 }
 
 /** Shows the editor's frame only if the tree lists the znode. Otherwise, it may turn out to be a folder. */
-function FirstLoading({ path, canWrite }: Pick<NodeTabsProps, 'path' | 'canWrite'>) {
+function FirstLoading({ path }: Pick<NodeTabsProps, 'path'>) {
   if (!useZnode(path)?.stat) return <LoadingNote />;
   return (
-    <LoadingEditor {...{ path, canWrite }}>
+    <LoadingEditor path={path}>
       <select disabled />
     </LoadingEditor>
   );

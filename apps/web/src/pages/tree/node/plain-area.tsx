@@ -1,4 +1,4 @@
-import { type RefObject, useCallback } from 'react';
+import { type RefObject, useCallback, useLayoutEffect, useRef } from 'react';
 import { indentOnTab } from './indent.ts';
 import css from './node.module.css';
 
@@ -11,13 +11,19 @@ export interface Caret {
   readonly head: number;
 }
 
+/** A place on the screen, in the coordinates of the window. */
+export interface Point {
+  readonly x: number;
+  readonly y: number;
+}
+
 export interface PlainAreaProps {
   readonly text: string;
   readonly lineBreak: '\r\n' | '\n';
   readonly isReadOnly: boolean;
   readonly label: string;
   /** Receives the caret position when another editor replaces this one. */
-  readonly caret: RefObject<Caret | null>;
+  readonly caret: RefObject<Caret | Point | null>;
   readonly onChange: (text: string) => void;
 }
 
@@ -46,16 +52,29 @@ export function untilLeft(): Promise<void> {
 export function PlainArea({ text, lineBreak, isReadOnly, label, caret, onChange }: PlainAreaProps) {
   // A text with a lone `\r` is read-only here, because the browser would turn that character into a line break.
   const isExact = lineBreak === '\r\n' || !text.includes('\r');
+  const field = useRef<HTMLTextAreaElement>(null);
   const watch = useCallback(
-    (area: HTMLTextAreaElement) => () => {
-      leave();
-      if (document.activeElement !== area) return;
-      const { selectionStart: start, selectionEnd: end, selectionDirection } = area;
-      const isBackward = selectionDirection === 'backward';
-      caret.current = isBackward ? { anchor: end, head: start } : { anchor: start, head: end };
+    (area: HTMLTextAreaElement) => {
+      field.current = area;
+      return () => {
+        leave();
+        if (document.activeElement !== area) return;
+        const { selectionStart: start, selectionEnd: end, selectionDirection } = area;
+        const isBackward = selectionDirection === 'backward';
+        caret.current = isBackward ? { anchor: end, head: start } : { anchor: start, head: end };
+      };
     },
     [caret],
   );
+  useLayoutEffect(() => {
+    const at = caret.current;
+    if (at === null || field.current === null) return;
+    caret.current = null;
+    const { length } = field.current.value;
+    field.current.focus();
+    if ('anchor' in at)
+      field.current.setSelectionRange(Math.min(at.anchor, length), Math.min(at.head, length));
+  });
   return (
     <textarea
       ref={watch}
@@ -65,7 +84,7 @@ export function PlainArea({ text, lineBreak, isReadOnly, label, caret, onChange 
       spellCheck={false}
       readOnly={isReadOnly || !isExact}
       value={text.replaceAll('\r\n', '\n')}
-      onKeyDown={indentOnTab}
+      onKeyDown={({ nativeEvent }) => indentOnTab(nativeEvent)}
       onFocus={enter}
       onBlur={leave}
       onChange={(event) => onChange(event.target.value.replaceAll('\n', lineBreak))}

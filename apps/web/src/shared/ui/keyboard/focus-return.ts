@@ -18,6 +18,16 @@ export function useFocusReturn(overlay: RefObject<HTMLElement | null>, opener?: 
   }, [overlay, targets]);
 }
 
+/**
+ * Lets an element stand in for the focused one, so that a dialog that opens meanwhile returns the focus there.
+ * Returns a function that returns the focus at once, unless something else has taken it.
+ */
+export function inheritFocusReturn(element: Element): () => void {
+  const targets = targetsFrom(document.activeElement);
+  returns.set(element, targets);
+  return () => restore(targets);
+}
+
 /** Lists fallbacks too: the focused element may be a row that gets deleted, or an item of a menu that closes. */
 function targetsFrom(focused: Element | null): readonly HTMLElement[] {
   const targets: HTMLElement[] = [];

@@ -1,78 +1,51 @@
-import { useEffectEvent, useLayoutEffect } from 'react';
-import { isAltCharacter } from './is-typing.ts';
-import { typeInto } from './type-into.ts';
+import { useEffectEvent, useLayoutEffect, useRef } from 'react';
+import { ignoreSubmitKeys, TextHold } from './held-text.ts';
 
-const EDITING_KEYS: readonly string[] = ['Backspace', 'Delete', 'Home', 'End', 'ArrowLeft', 'ArrowRight'];
+interface TypedAheadProps {
+  /** Called on Esc, Ctrl+K or a click, so that a dialog that is not open yet cannot take the focus later. */
+  readonly onCancel?: (() => void) | undefined;
+  /** Set in a dialog that is open, whose controls keep the focus until the user types a text. */
+  readonly isOpen?: boolean;
+}
 
-/** Records keys while the code of a dialog loads, and types them into its first text field. */
-export function TypedAhead({ onCancel }: { readonly onCancel: (() => void) | undefined }) {
-  const cancel = useEffectEvent(() => onCancel?.());
-  const isCancelable = onCancel !== undefined;
+/** Holds what is typed while a dialog or its preview loads, for the field that has the focus afterward. */
+export function TypedAhead({ onCancel, isOpen = false }: TypedAheadProps) {
+  const anchor = useRef<HTMLElement>(null);
+  const cancel = useEffectEvent((): boolean => {
+    onCancel?.();
+    return onCancel !== undefined;
+  });
   useLayoutEffect(() => {
-    let keys: string[] = [];
-    const abandon = (): void => {
-      keys = [];
-      cancel();
+    const hold = new TextHold({ within: anchor.current, onKey: ignoreSubmitKeys });
+    const listening = new AbortController();
+    const options = { capture: true, signal: listening.signal };
+    const abandon = (): boolean => {
+      hold.end();
+      return cancel();
+    };
+    const onKey = (event: KeyboardEvent): void => {
+      if (event.isComposing) return;
+      if (event.key === 'k' && (event.ctrlKey || event.metaKey)) abandon();
+      else if (event.key === 'Escape' && abandon()) event.stopPropagation();
+      else if (event.key === 'Tab') event.preventDefault();
     };
     // The second press of a double click belongs to the button that opened the dialog.
-    const onPress = ({ detail }: MouseEvent): void => {
-      if (detail < 2) abandon();
+    const onPress = (event: MouseEvent): void => {
+      if (event.target === hold.field) return;
+      if (event.detail < 2) abandon();
+      else event.preventDefault();
     };
-    const onKey = (event: KeyboardEvent) => {
-      const { key } = event;
-      const ctrl = event.ctrlKey || event.metaKey;
-      if (key === 'Escape' && isCancelable) event.stopPropagation();
-      if (key === 'Escape' || (key === 'k' && ctrl)) return abandon();
-      // No key is meant for the page behind the dialog.
-      event.stopPropagation();
-      if (event.isComposing) return;
-      const isPlain = !(ctrl || event.altKey) || isAltCharacter(event);
-      if (ctrl && key.toLowerCase() === 'a') keys.push('SelectAll');
-      else if (isPlain && (key.length === 1 || EDITING_KEYS.includes(key))) keys.push(key);
-      else if (!(ctrl && key === 's') && key !== 'Enter') return;
-      event.preventDefault();
-    };
-    addEventListener('keydown', onKey, true);
-    addEventListener('mousedown', onPress, true);
+    hold.focusOnTyping();
+    if (!isOpen) {
+      // On a touch screen, the focus would open the keyboard.
+      if (!matchMedia('(pointer: coarse)').matches) hold.focus();
+      addEventListener('keydown', onKey, options);
+      addEventListener('mousedown', onPress, options);
+    }
     return () => {
-      removeEventListener('mousedown', onPress, true);
-      removeEventListener('keydown', onKey, true);
-      // Use a microtask, which runs after the dialog has set the focus but before the next key event.
-      if (keys.length > 0) queueMicrotask(() => replay(keys));
+      listening.abort();
+      hold.passOn();
     };
-  }, [isCancelable]);
-  return null;
-}
-
-function replay(keys: readonly string[]): void {
-  const field = document.activeElement;
-  if (field instanceof HTMLInputElement && field.type === 'number') {
-    // Such a field has no caret that a script could move.
-    const digits = keys.join('');
-    if (/^\d+$/.test(digits)) typeInto(field, digits);
-    return;
-  }
-  if (!(field instanceof HTMLTextAreaElement || (field instanceof HTMLInputElement && field.type === 'text')))
-    return;
-  if (field.selectionStart === field.selectionEnd) applyKey(field, 'End');
-  for (const key of keys) applyKey(field, key);
-}
-
-function applyKey(field: HTMLInputElement | HTMLTextAreaElement, key: string): void {
-  const { value } = field;
-  const start = field.selectionStart ?? 0;
-  const end = field.selectionEnd ?? 0;
-  const left = start === end ? Math.max(0, start - 1) : start;
-  const right = start === end ? end + 1 : end;
-  const replace = (from: number, to: number, text: string): void => {
-    const tail = value.slice(to);
-    typeInto(field, value.slice(0, from) + text + tail);
-    field.setSelectionRange(field.value.length - tail.length, field.value.length - tail.length);
-  };
-  const caret = { Home: 0, End: value.length, ArrowLeft: left, ArrowRight: right }[key];
-  if (caret !== undefined) field.setSelectionRange(caret, caret);
-  else if (key === 'SelectAll') field.select();
-  else if (key === 'Backspace') replace(left, end, '');
-  else if (key === 'Delete') replace(start, right, '');
-  else replace(start, end, key);
+  }, [isOpen]);
+  return <span ref={anchor} hidden />;
 }

@@ -1,5 +1,6 @@
 import { type ComponentType, createContext, type ReactNode, useContext, useEffect, useState } from 'react';
 import { createStore, useStore } from '../../store.ts';
+import { whenInputPauses } from '../keyboard/input-pause.ts';
 import { loadModule } from './load-module.ts';
 
 /** What a lazy component shows while its code loads. */
@@ -13,16 +14,26 @@ export function lazyComponent<Props extends object>(
   load: () => Promise<ComponentType<Props>>,
 ): ComponentType<Props> & { readonly preload: () => void } {
   const loaded = createStore<{ readonly Component: ComponentType<Props> } | null>(null);
+  /** Number of instances, whose fallbacks the user may be pressing or typing in. */
+  let mounted = 0;
   const remember = async (): Promise<void> => {
     const Component = loaded.get()?.Component ?? (await loadModule(load));
-    if (loaded.get() === null) loaded.set({ Component });
+    const show = (): void => void (loaded.get() === null && loaded.set({ Component }));
+    if (mounted > 0) whenInputPauses(show);
+    else show();
   };
   // biome-ignore lint/correctness/noComponentHookFactories: like React's `lazy`, this runs once for each component.
   function LazyComponent(props: Props) {
     const code = useStore(loaded, (state) => state);
     const fallback = useContext(LazyFallback);
     const [failure, setFailure] = useState<{ readonly error: unknown } | null>(null);
-    useEffect(() => void remember().catch((error: unknown) => setFailure({ error })), []);
+    useEffect(() => {
+      mounted += 1;
+      remember().catch((error: unknown) => setFailure({ error }));
+      return () => {
+        mounted -= 1;
+      };
+    }, []);
     if (failure !== null) throw failure.error;
     if (code === null) return fallback;
     return (

@@ -17,7 +17,7 @@ import { type RefObject, useEffect, useLayoutEffect, useRef } from 'react';
 import { flushSync } from 'react-dom';
 import { indentUnitOf } from '../indent.ts';
 import css from '../node.module.css';
-import type { Caret } from '../plain-area.tsx';
+import type { Caret, Point } from '../plain-area.tsx';
 import { useValueTexts } from '../value/en.ts';
 import { editorCommands } from './commands.ts';
 import { hexMargins } from './hex-margins.ts';
@@ -79,7 +79,7 @@ export interface CodeAreaProps {
   readonly label: string;
   readonly hint: string;
   /** A position at which the editor takes the focus when it is next rendered, such as that of the area it replaces. */
-  readonly caret: RefObject<Caret | null>;
+  readonly caret: RefObject<Caret | Point | null>;
   /** A text whose first match is revealed and selected, which marks the others too. */
   readonly find?: string | undefined;
   readonly typing?: PendingInput;
@@ -265,9 +265,9 @@ function useEditor(props: CodeAreaProps, translated: () => Extension) {
 }
 
 /** The last state of each editor, by its caret. Rebuilding the editor must not end what can be undone. */
-const LEFT_STATES = new WeakMap<RefObject<Caret | null>, EditorState>();
+const LEFT_STATES = new WeakMap<RefObject<Caret | Point | null>, EditorState>();
 
-function storedHistory(caret: RefObject<Caret | null>, doc: Text): Extension {
+function storedHistory(caret: RefObject<Caret | Point | null>, doc: Text): Extension {
   const left = LEFT_STATES.get(caret);
   return left?.doc.eq(doc) === true ? historyField.init(() => left.field(historyField)) : [];
 }
@@ -304,7 +304,9 @@ function passingOn(latest: RefObject<CodeAreaProps>, lastText: RefObject<string>
 }
 
 /** Restores the caret and selection in a new text, which may be shorter than the old one. */
-function takeOver(editor: EditorView, { anchor, head }: Caret): void {
+function takeOver(editor: EditorView, at: Caret | Point): void {
+  const pointed = 'anchor' in at ? 0 : editor.posAtCoords(at, false);
+  const { anchor, head } = 'anchor' in at ? at : { anchor: pointed, head: pointed };
   const most = editor.state.doc.length;
   const selection = { anchor: Math.min(anchor, most), head: Math.min(head, most) };
   editor.dispatch({ selection, scrollIntoView: true });

@@ -1,0 +1,166 @@
+// A user can type before the field is there: a dialog's code, a preview or a znode's value may still be loading. A hold
+// takes those keys in a text area of its own. Editing, pasting and input methods therefore work as in any field, and no
+// key acts as a shortcut. React does not own that text area, so no render can replace it.
+//
+// The text then goes to the position that the user has chosen. If there is none, it is shown for copying.
+
+import { currentTranslate } from '../../i18n/language.ts';
+import { copyText } from '../output/copy.ts';
+import { showErrorToast } from '../overlays/toast.ts';
+import { inheritFocusReturn } from './focus-return.ts';
+import css from './held-text.module.css';
+import { isAltCharacter } from './is-typing.ts';
+import { typeInto } from './type-into.ts';
+import { applyTyped, NOTHING_TYPED, type TypedText, withKey, withText } from './typed-text.ts';
+
+const QUOTED_MAX = 80;
+
+interface HoldOptions {
+  /** Names what is loading. Default: a dialog. */
+  readonly subject?: string;
+  /** An element in the dialog or popup that the hold belongs to. Everything outside a modal dialog is inert. */
+  readonly within?: Element | null;
+  /** The area at whose bottom the text appears. Default: the top of the window. */
+  readonly frame?: DOMRect | undefined;
+  /** Gets each key first. Preventing its default keeps it from the text. */
+  readonly onKey?: (event: KeyboardEvent) => void;
+}
+
+export class TextHold {
+  readonly field = document.createElement('textarea');
+  readonly #box = document.createElement('label');
+  readonly #caption = document.createElement('span');
+  readonly #listening = new AbortController();
+  readonly #subject: string;
+  #typed = NOTHING_TYPED;
+  #returnFocus: (() => void) | undefined;
+
+  constructor({ subject, within, frame, onKey }: HoldOptions) {
+    const t = currentTranslate();
+    const { field } = this;
+    const options = { signal: this.#listening.signal };
+    this.#subject = subject ?? t('held.dialog');
+    this.#caption.textContent = t('held.waiting');
+    // The style sheet hides the box while the placeholder is shown.
+    Object.assign(field, { className: 'mono', spellcheck: false, placeholder: ' ', tabIndex: -1 });
+    field.dataset.heldText = '';
+    this.#box.className = css.held ?? '';
+    if (frame !== undefined) {
+      const inset = `auto ${innerWidth - frame.right}px ${innerHeight - frame.bottom}px ${frame.left}px`;
+      Object.assign(this.#box.style, { inset, maxWidth: 'none' });
+    }
+    this.#box.append(this.#caption, field);
+    (within?.closest('dialog, [popover]') ?? document.body).append(this.#box);
+    field.addEventListener('keydown', (event) => this.#onKey(event, onKey), options);
+    field.addEventListener('input', () => (this.#typed = withText(this.#typed, field.value)), options);
+    // A click puts the caret into the typed text.
+    field.addEventListener(
+      'mousedown',
+      () => (this.#typed = { ...this.#typed, nextPlace: undefined }),
+      options,
+    );
+    const onBlur = (): void => {
+      // The user has only switched to another window.
+      if (document.activeElement === field) return;
+      this.#returnFocus = undefined;
+      this.end();
+    };
+    field.addEventListener('blur', onBlur, options);
+    // No draft has the text yet, so a reload would lose it.
+    addEventListener('beforeunload', (event) => field.value !== '' && event.preventDefault(), options);
+  }
+
+  get typed(): TypedText {
+    return this.#typed;
+  }
+
+  get hasEnded(): boolean {
+    return this.#listening.signal.aborted;
+  }
+
+  focus(): void {
+    if (document.activeElement !== this.field) this.#returnFocus = inheritFocusReturn(this.field);
+    this.field.focus({ preventScroll: true });
+  }
+
+  /** Takes the focus only when a character is typed outside a field. A blank still presses the focused button. */
+  focusOnTyping(): void {
+    const onKey = (event: KeyboardEvent): void => {
+      const isPlain = !(event.ctrlKey || event.metaKey || event.altKey) || isAltCharacter(event);
+      const isInField = event.target instanceof Element && event.target.matches('input, select, textarea');
+      if (!isPlain || isInField || !/^\S$/u.test(event.key)) return;
+      event.stopPropagation();
+      this.focus();
+    };
+    addEventListener('keydown', onKey, { capture: true, signal: this.#listening.signal });
+  }
+
+  /** Says that the text will not be added, and keeps taking keys until the user leaves. */
+  refuse(): void {
+    this.#caption.textContent = currentTranslate()('held.refused');
+    this.field.readOnly = false;
+  }
+
+  /** Removes the text area, and returns what was typed. The caller must use that, or pass it to `offer`. */
+  take(): TypedText {
+    if (this.hasEnded) return NOTHING_TYPED;
+    this.#listening.abort();
+    this.#box.remove();
+    this.#returnFocus?.();
+    return this.#typed;
+  }
+
+  end(): void {
+    this.offer(this.take());
+  }
+
+  /** Ends the hold, and types its text into the field that has the focus once the present render is done. */
+  passOn(): void {
+    const typed = this.take();
+    if (typed.isEdit) queueMicrotask(() => typeIntoFocused(typed) || this.offer(typed));
+  }
+
+  /** Shows a text that was not added, for copying. */
+  offer({ text }: TypedText): void {
+    if (text.trim() === '') return;
+    const t = currentTranslate();
+    const quoted = text.length > QUOTED_MAX ? `${text.slice(0, QUOTED_MAX)}…` : text;
+    showErrorToast(t('held.offer', { name: this.#subject, text: quoted }), undefined, {
+      text: t('held.copy'),
+      run: () => void copyText(text, t('held.copied')),
+      isPinned: true,
+    });
+  }
+
+  #onKey(event: KeyboardEvent, onKey: HoldOptions['onKey']): void {
+    // The palette and a dialog's Esc keep working. No other key is meant for the page behind.
+    const isForPage = event.key === 'Escape' || ((event.ctrlKey || event.metaKey) && event.key === 'k');
+    if (event.isComposing || !isForPage) event.stopPropagation();
+    if (event.isComposing) return;
+    onKey?.(event);
+    if (event.defaultPrevented || this.field.readOnly) return;
+    const { selectionStart, selectionEnd } = this.field;
+    const isRange = selectionStart !== selectionEnd;
+    this.#typed = withKey(this.#typed, event, isRange ? null : selectionStart);
+  }
+}
+
+/** Keeps Enter and Ctrl+S, which are meant for a dialog that the user has not seen yet, from acting. */
+export function ignoreSubmitKeys(event: KeyboardEvent): void {
+  if (event.key === 'Enter' || (event.key === 's' && (event.ctrlKey || event.metaKey)))
+    event.preventDefault();
+}
+
+function typeIntoFocused(typed: TypedText): boolean {
+  const field = document.activeElement;
+  const isText = field instanceof HTMLInputElement && /^(text|search|number)$/.test(field.type);
+  if (!(isText || field instanceof HTMLTextAreaElement) || field.readOnly) return false;
+  const { value, type, selectionStart, selectionEnd } = field;
+  // A number field has no selection that a script could read, and a dialog selects all of its default.
+  if (type === 'number' && !/^\d+$/.test(typed.text)) return false;
+  const next = applyTyped(value, [selectionStart ?? 0, selectionEnd ?? value.length], typed);
+  if (next === null) return false;
+  typeInto(field, next.value);
+  if (type !== 'number') field.setSelectionRange(next.caret, next.caret);
+  return true;
+}
