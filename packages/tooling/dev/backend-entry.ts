@@ -36,6 +36,7 @@ function listenBehindVite(chosen: Address | null): void {
 
 async function run({ sessions, page, webRoot }: Handover): Promise<void> {
   if (!process.connected) return;
+  send({ kind: 'loaded' });
   keepSessions(sessions, (changed) => send({ kind: 'sessions', sessions: changed }));
   listenBehindVite(page);
   const { open } = DashboardServer;

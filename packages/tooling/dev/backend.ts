@@ -13,8 +13,8 @@ export interface BackendOptions {
   readonly args: readonly string[];
   /** Starts Vite. Called once, when the first backend has chosen the address. */
   readonly servePage: (address: Address) => Promise<void>;
-  /** Called when a backend ends without being stopped. */
-  readonly onExit: (code: number) => void;
+  /** Called when a backend ends without being stopped. `wasLoaded` is false if its source has an error. */
+  readonly onExit: (code: number, wasLoaded: boolean) => void;
 }
 
 /** The process of `vivarium up`, and what outlasts its restarts. */
@@ -59,13 +59,17 @@ export class Backend {
       },
     });
     this.#child = child;
-    child.on('message', (message) => void this.#receive(child, message as BackendMessage));
+    let wasLoaded = false;
+    child.on('message', (message: BackendMessage) => {
+      if (message.kind === 'loaded') wasLoaded = true;
+      else void this.#receive(child, message);
+    });
     child.on('error', ({ message }) => console.error(`The backend cannot be reached: ${message}`));
-    child.once('exit', (code) => {
+    child.once('close', (code) => {
       if (this.#child !== child) return;
       this.#child = null;
       this.#port = null;
-      onExit(code ?? 1);
+      onExit(code ?? 1, wasLoaded);
     });
     child.send(this.#handover);
   }
@@ -83,7 +87,7 @@ export class Backend {
     await this.#stopped;
   }
 
-  async #receive(child: ChildProcess, message: BackendMessage): Promise<void> {
+  async #receive(child: ChildProcess, message: Exclude<BackendMessage, { kind: 'loaded' }>): Promise<void> {
     if (message.kind === 'sessions') {
       this.#handover = { ...this.#handover, sessions: message.sessions };
       return;

@@ -15,9 +15,9 @@ const backend: Backend = new Backend({
   webRoot,
   args: process.argv.slice(2),
   servePage: (address) => servePage(address, webRoot, () => backend.origin()),
-  onExit(code) {
+  onExit(code, wasLoaded) {
     // A first run ends early after `--help`, a wrong argument or a port that is taken, where no edit helps.
-    if (!backend.hasListened) process.exit(code);
+    if (wasLoaded && !backend.hasListened) process.exit(code);
     console.error(`The backend has ended with exit code ${code}. It starts again after the next edit.`);
   },
 });

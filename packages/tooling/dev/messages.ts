@@ -18,6 +18,8 @@ export interface Handover {
 }
 
 export type BackendMessage =
+  /** The backend's source has been loaded without an error. */
+  | { readonly kind: 'loaded' }
   | { readonly kind: 'sessions'; readonly sessions: Sessions }
   /** The backend waits for an answer, which says that Vite listens at `page`. */
   | { readonly kind: 'listening'; readonly page: Address; readonly backendPort: number };
