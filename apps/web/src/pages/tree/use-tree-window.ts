@@ -1,4 +1,4 @@
-import { type RefObject, useEffect, useMemo, useRef, useState } from 'react';
+import { type RefObject, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
 import { isWithin, parentOf, pathsFromRoot } from '../../shared/path.ts';
 import type { Row } from '../../shared/stores/loaded-node.ts';
 import { type Place, treeLocation } from '../../shared/stores/tree-location.ts';
@@ -64,23 +64,27 @@ export function useTreeWindow(options: TreeWindowOptions): TreeWindow {
   const { top, from, to, reveal } = window;
   const parents = parentsAbove(rows, top);
   const isRestored = isRetained && stored !== null && findPlace(stored, lines) !== null;
-  // A row is revealed until it has been in view once. From then on, it keeps its place like any other.
+  // A row is revealed until it has been in view once. A linked one then stays in view while the page around it loads.
   const target = JSON.stringify([cursor, viewPx > 0]);
-  const revealed = useRef<string>(null);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: scrolling must not trigger it.
-  useEffect(() => {
-    if (cursorAt < 0 || isRestored || revealed.current === target) return;
+  const seen = useRef({ target: '', isInView: false });
+  const revealCursor = useEffectEvent((): void => {
+    const isFollowed = seen.current.target === target;
+    if (cursorAt < 0 || isRestored || (isFollowed && !(isLinked && seen.current.isInView))) return;
     // After a jump, show the rows on both sides.
     const beyond =
       Math.abs(cursorAt - top) > 2 * pageRows + 2 ? Math.sign(cursorAt - top) * (pageRows >> 1) : 0;
     const covered = cursorAt <= top + parents.length ? STICKY_MAX : 0;
     const at = cursorAt + (beyond || (cursorAt > top + pageRows ? 2 : -covered));
     reveal(Math.max(0, Math.min(rows.length - 1, at)));
-  }, [target, cursorAt]);
+    // More rows can arrive before the browser reports this scroll.
+    seen.current.target = '';
+  });
+  // biome-ignore lint/correctness/useExhaustiveDependencies: these move the row, whereas scrolling must not trigger it.
+  useEffect(() => revealCursor(), [target, cursorAt, viewPx]);
   useEffect(() => {
-    const isSeen = isRestored || (cursorAt >= top && cursorAt <= top + pageRows);
-    if (isSeen) revealed.current = target;
-    else if (revealed.current !== target) revealed.current = null;
+    const isInView = cursorAt >= top && cursorAt <= top + pageRows + 1;
+    const isSeen = isInView || isRestored || seen.current.target === target;
+    seen.current = { target: isSeen ? target : '', isInView };
   });
   const awaited = window.awaited?.keys[0]?.split('\0')[0];
   const sought =
