@@ -55,6 +55,7 @@ export const devServerSuite: Suite = {
     });
     const args = ['run', 'dev', '--', '--no-demo', '--members', '1', '--port', '0'];
     const clientPort = ['--client-port', String(await freePort())];
+    copy.edit(POLICY, 'export function', 'export funct ion');
     // The command must end its own processes, so the harness may not kill them when npm exits.
     const child = spawnGroup(
       'npm',
@@ -70,6 +71,11 @@ export const devServerSuite: Suite = {
       /^[^Z]/m.test((await run('ps', ['-o', 'stat=', '--sid', String(child.pid)])).stdout.trim());
     const browser = await startChromium();
     try {
+      await report.check('a syntax error at the first start waits for the next edit', async () => {
+        await expect.poll(() => errors).toContain('It starts again after the next edit.');
+      });
+      errors = '';
+      copy.edit(POLICY, 'export funct ion', 'export function');
       const dev = await timed(report, 'start', () => Vivarium.of(child, join(cwd, '.vivarium')));
       const page = await newPage(browser);
       page.on('pageerror', (error) => report.fail('the page throws no error', error.stack ?? error.message));

@@ -25,8 +25,6 @@ interface ConsentOptions {
   readonly subject?: string | undefined;
   /** The checkboxes are cleared when this changes, such as the ID of the plan. */
   readonly version?: string | undefined;
-  /** The name as it was typed before its field appeared. */
-  readonly typedEarly?: string | undefined;
 }
 
 /** Returns what confirms a change of a znode: its name, or the host if that is a URL, which is too long to type. */
@@ -37,11 +35,11 @@ function nameToType(name: string): string {
 /** Holds the answers to those confirmations of previews and refusals that a form gives. */
 export function useConsent(
   lists: readonly (readonly Confirmation[] | undefined)[],
-  { path, subject = path, version, typedEarly = '' }: ConsentOptions,
+  { path, subject = path, version }: ConsentOptions,
 ): Consent {
   const [held, setHeld] = useState<{ subject: string; typed?: string; checked?: string[] }>({ subject });
   if (held.subject !== subject) setHeld({ subject });
-  const { typed = typedEarly, checked = [] } = held;
+  const { typed = '', checked = [] } = held;
   const asked = [
     ...new Map(lists.flatMap((list) => list ?? []).map((each) => [ruleOf(each).field, each])).values(),
   ];

@@ -30,8 +30,8 @@ interface PlanJobOptions {
   /** The ticks until the user changes one. Default: all rows. */
   readonly ticks?: PlanTicks | null;
   readonly impact?: ImpactCheck;
-  /** If present, each plan asks for the name again, and the first one begins with this text. */
-  readonly typedEarly?: string;
+  /** Whether each plan asks for the name again. */
+  readonly asksForEachPlan?: boolean;
   /** Returns the message that offers the undo. */
   readonly doneText: (job: JobView) => string;
   /** Called if the job has made all of its writes. Otherwise the dialog stays, and shows what is left. */
@@ -42,7 +42,7 @@ interface PlanJobOptions {
 export function usePlanJob<Body extends { plan?: string; guard?: WriteGuard }>(
   planned: Preview,
   mutation: UseMutationOptions<JobResult, Error, Body>,
-  { paths, ticks, impact, typedEarly, doneText, onDone }: PlanJobOptions,
+  { paths, ticks, impact, asksForEachPlan, doneText, onDone }: PlanJobOptions,
 ): PlanJob & { readonly start: (fields: Omit<Body, 'plan'>) => void } {
   const offerUndo = useOfferUndo();
   const preview = usePlanSelection(planned, ticks);
@@ -54,9 +54,8 @@ export function usePlanJob<Body extends { plan?: string; guard?: WriteGuard }>(
   const refusal = sentPlan === version ? fault : null;
   const asked = useConsent([refusal?.confirmations, impact?.confirmations, preview.plan?.confirmations], {
     path: paths.at(-1) ?? '/',
-    subject: typedEarly === undefined ? undefined : version,
+    subject: asksForEachPlan ? version : undefined,
     version,
-    typedEarly,
   });
   const consent = impact?.isPending ? { ...asked, isGiven: false } : asked;
   useJobEnd(job, (ended) => {

@@ -17,6 +17,7 @@ import { escapeInvisible } from '../../../shared/path.ts';
 import { useRightDisabledReason } from '../../../shared/stores/disabled-reason.ts';
 import { Button } from '../../../shared/ui/controls/button.tsx';
 import { Checkbox, Field } from '../../../shared/ui/controls/field.tsx';
+import { TypedAhead } from '../../../shared/ui/keyboard/typed-ahead.tsx';
 import { FaultNote } from '../../../shared/ui/notes/fault-note.tsx';
 import { dialogCss } from '../../../shared/ui/overlays/dialog.tsx';
 import css from '../children/children.module.css';
@@ -26,7 +27,6 @@ import { useNodeTexts } from '../en.ts';
 import { useExport } from '../transfer/use-export.ts';
 import { RawName } from './raw-name.tsx';
 import { DiscardNote, discardDeleted, useUnsavedWithin } from './unsaved-note.tsx';
-import { useEarlyTyping } from './use-early-typing.ts';
 import { useScopeImpact } from './use-scope-impact.ts';
 
 interface DeletePlanProps {
@@ -61,7 +61,7 @@ export function DeletePlan({ title, scope, rule, form, onClose, onDone }: Delete
   const deleting = usePlanJob(preview, deleteTreeMutation, {
     paths: [path],
     impact,
-    typedEarly: useEarlyTyping(preview.plan?.id),
+    asksForEachPlan: true,
     doneText(job) {
       const n = countOf(job, 'deleted');
       return isSubtree && !job.isSubset
@@ -88,6 +88,7 @@ export function DeletePlan({ title, scope, rule, form, onClose, onDone }: Delete
       form={
         form?.(preview.again) ?? (
           <>
+            {preview.isPending ? <TypedAhead isOpen /> : null}
             <ImpactNote check={impact} />
             {isSubtree ? <RawName path={path} /> : null}
           </>

@@ -1,6 +1,6 @@
 import { JAVA_VALUE_BYTES_MAX, type JobView } from '@vivarium/contract';
 import { commonAncestor } from '@vivarium/jute';
-import { useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { useEffect, useEffectEvent, useLayoutEffect, useReducer, useRef, useState } from 'react';
 import { type Consent, useConsent } from '../../../shared/confirmation/consent.tsx';
 import { type GuardDraft, useGuardDraft } from '../../../shared/guard/guard-fields.tsx';
 import { type ImpactCheck, useImpactCheck } from '../../../shared/impact/use-impact.ts';
@@ -13,6 +13,7 @@ import { useConflictCount } from './conflicts.ts';
 import { useSaveTexts } from './en.ts';
 import { type PreparedChange, prepareChange } from './prepare-change.ts';
 import { saveRequest, savingDrafts, unrelatedDrafts } from './save-state.ts';
+import { reduceSave, startSave } from './save-steps.ts';
 import { type SaveCheck, useSaveCheck } from './use-save-check.ts';
 import { type SaveFailure, useSendChanges } from './use-send-changes.ts';
 
@@ -39,9 +40,9 @@ export function useSave(): SaveFlow {
   const t = useSaveTexts();
   const showsReview = useStore(saveRequest, (state) => state === 'review');
   const isDirectMode = useStream(({ guard }) => guard?.mode === 'open');
-  const [isSending, setSending] = useState(false);
-  const [isQueued, setQueued] = useState(!showsReview);
-  const [failure, setFailure] = useState<SaveFailure | null>(null);
+  const [state, dispatch] = useReducer(reduceSave, showsReview, startSave);
+  const { step, failure } = state;
+  const isSending = step === 'sending';
   const [excluded, setExcluded] = useState<readonly string[]>(unrelatedDrafts);
   // A direct save writes what was on screen when it began, although the user may type on.
   const { changes, isPreparing, isStarting } = usePreparedChanges(!showsReview || isSending);
@@ -71,47 +72,54 @@ export function useSave(): SaveFlow {
       isOpen.current = false;
     };
   }, []);
-  const save = async (): Promise<void> => {
-    if (!canSave || paths.some((path) => savingDrafts.get().has(path))) return;
-    setSending(true);
-    setFailure(null);
+  const warnings = [...check.notes].flatMap(([path, notes]) =>
+    notes.warnings.map((each) => `${each} ${path}`),
+  );
+  const needsReview = !showsReview && !isDirectMode;
+  if (step === 'queued' && (needsReview || !isChecking))
+    dispatch({ type: 'checked', canSave, isClean: !hasWarnings && !needsReview, warnings });
+  const write = useEffectEvent(async (): Promise<void> => {
+    if (saveRequest.get() === null || paths.some((path) => savingDrafts.get().has(path))) {
+      dispatch({ type: 'notSaved', failure: null });
+      return;
+    }
     const result = await send(included, check.plan, {
       ...guard.guard,
       ...consent.guard,
       reviewed: showsReview,
     });
-    if (isOpen.current) saveRequest.set(result === null ? null : 'review');
-    else if (result !== null) showToast(t(result.outcome));
+    if (!isOpen.current && result !== null) showToast(t(result.outcome));
+    if (isOpen.current && result === null) saveRequest.set(null);
     if (result === null) return;
-    setSending(false);
-    setFailure(result);
+    dispatch({ type: 'notSaved', failure: result });
     check.retry();
-  };
-  useEffect(() => {
-    if (job?.state === 'waiting' && !isHeld(job) && saveRequest.get() === 'direct') saveRequest.set('review');
-    const needsReview = !showsReview && !isDirectMode;
-    if (!isQueued || saveRequest.get() === null || (isChecking && !needsReview)) return;
-    setQueued(false);
-    if (canSave && !hasWarnings && !needsReview) void save();
-    else saveRequest.set('review');
   });
+  useLayoutEffect(() => void (isSending && write()), [isSending]);
+  // A direct save that has to wait for the ensemble shows why.
+  const isDelayed = job?.state === 'waiting' && !isHeld(job);
+  const needsAttention = step === 'review' || isDelayed;
+  useLayoutEffect(() => {
+    if (needsAttention && saveRequest.get() === 'direct') saveRequest.set('review');
+  }, [needsAttention]);
   // A plan is bound to ACL versions, and ZooKeeper does not announce that an ACL was repaired.
   const needsNewPlan = failure !== null && check.plan !== undefined;
-  const retry = useRetry(check, isChecking, save);
+  const queue = (accepted: readonly string[] | null): void => {
+    if (needsNewPlan) check.retry();
+    dispatch({ type: 'queue', accepted });
+  };
   return {
     // An empty review would be laid out only to be replaced.
     showsReview: showsReview && !isStarting,
     ...{ changes, included, check, guard, impact, consent, canSave, isSending, job, failure },
     include(some, isIncluded) {
-      setQueued(false);
-      retry.cancel();
+      dispatch({ type: 'selectionChanged' });
       setExcluded(isIncluded ? excluded.filter((path) => !some.includes(path)) : [...excluded, ...some]);
     },
-    save: needsNewPlan ? retry.start : () => void save(),
-    saveIfClean() {
-      if (needsNewPlan) check.retry();
-      setQueued(true);
+    save() {
+      if (needsNewPlan) queue(warnings);
+      else if (canSave) dispatch({ type: 'send' });
     },
+    saveIfClean: () => queue(null),
   };
 }
 
@@ -145,29 +153,5 @@ function usePreparedChanges(isFrozen: boolean): {
     changes: prepared?.changes ?? [],
     isPreparing: prepared?.of !== listed,
     isStarting: prepared === undefined,
-  };
-}
-
-/** Plans again and then saves, unless the new plan has a warning that the user has not seen. */
-function useRetry(
-  check: SaveCheck,
-  isChecking: boolean,
-  save: () => Promise<void>,
-): { start: () => void; cancel: () => void } {
-  const [accepted, setAccepted] = useState<readonly string[] | null>(null);
-  const warnings = [...check.notes].flatMap(([path, notes]) =>
-    notes.warnings.map((each) => `${each} ${path}`),
-  );
-  useEffect(() => {
-    if (accepted === null || isChecking) return;
-    setAccepted(null);
-    if (warnings.every((each) => accepted.includes(each))) void save();
-  });
-  return {
-    start() {
-      check.retry();
-      setAccepted(warnings);
-    },
-    cancel: () => setAccepted(null),
   };
 }
