@@ -80,7 +80,7 @@ export function useTreeWindow(options: TreeWindowOptions): TreeWindow {
     seen.current.target = '';
   });
   // biome-ignore lint/correctness/useExhaustiveDependencies: these move the row, whereas scrolling must not trigger it.
-  useEffect(() => revealCursor(), [target, cursorAt, viewPx]);
+  useEffect(() => revealCursor(), [target, cursorAt, rows.length, viewPx]);
   useEffect(() => {
     const isInView = cursorAt >= top && cursorAt <= top + pageRows + 1;
     const isSeen = isInView || isRestored || seen.current.target === target;

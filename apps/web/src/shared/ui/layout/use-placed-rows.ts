@@ -4,6 +4,9 @@ import type { Lines } from '../table/types.ts';
 import { describePlace, findPlace, findSuccessor, measureShift, type RenderedView } from './row-shift.ts';
 import { type RowWindow, type RowWindowOptions, useRowWindow } from './use-row-window.ts';
 
+/** A scroll by fewer rows, as for an arrow key, leaves most rendered rows in view. */
+const JUMP_ROWS = 4;
+
 /** Keeps a list's place while the list is not shown. */
 export interface PlaceStore {
   readonly get: () => Place | null;
@@ -50,13 +53,23 @@ export function usePlacedRows<Row>(options: PlacedRowsOptions<Row>): PlacedRows 
     },
     matches: (selector: string) => isLinked !== true && box.current?.matches(selector) === true,
   };
+  // The rendered rows say nothing about a list that has jumped elsewhere since, and has not reported that yet.
+  const jump = useRef<number>(null);
+  const isJumping = jump.current === before?.top;
   const shift =
-    before === null || found !== null
+    before === null || found !== null || isJumping
       ? 0
       : measureShift(before, lines, scroller, staysAtTop || before.staysAtTop);
   const window = useRowWindow({ ...options, count: lines.count, shift });
-  const { top, fit, startAt } = window;
+  const { top, fit } = window;
+  const jumping = (scroll: (at: number) => void) => (at: number) => {
+    const fromPx = box.current?.scrollTop ?? 0;
+    scroll(at);
+    if (Math.abs((box.current?.scrollTop ?? 0) - fromPx) >= options.rowPx * JUMP_ROWS) jump.current = top;
+  };
+  const [startAt, reveal] = [jumping(window.startAt), jumping(window.reveal)];
   useLayoutEffect(() => {
+    if (jump.current !== top) jump.current = null;
     rendered.current = { lines, top, fit, cursor: getCursor(), order, staysAtTop };
   });
   useEffect(() => {
@@ -87,6 +100,8 @@ export function usePlacedRows<Row>(options: PlacedRowsOptions<Row>): PlacedRows 
   useEffect(() => (place === null ? undefined : save(place)), [place]);
   return {
     ...window,
+    startAt,
+    reveal,
     awaited,
     successorOf: (at) => (before === null ? at : findSuccessor(before.lines, lines, at)),
   };
