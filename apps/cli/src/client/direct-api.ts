@@ -72,7 +72,7 @@ export async function openDirectApi(
     ...guard,
     download: async (key, query) => Readable.from((await call(key, { query })) as string | Readable),
     pause: (job, ms) => Promise.race([jobEnded(job), delay(ms, undefined, { ref: false })]),
-    isSecret: maskRulesOf(masks, isSecret, twins).isMasked,
+    isSecret: maskRulesOf(masks, isSecret, twins).hasMask,
     jobAddress: (job) => job,
     undoAdvice: () =>
       `To undo this, run "vivarium up" with the same connection and --data ${options.dataDir}, then open the Activity page.`,

@@ -49,9 +49,9 @@ export async function openCore(options: CoreOptions, shared: SharedServices, sta
   // A page that resumes the stream must not get changes that were read under the earlier masks.
   masks.onChange(() => hub.renew());
   const eventLog = stack.use(await EventLog.open(state.dir, wallMs));
-  const sourceDeps = { hub, wallMs, port, isMasked: masks.isMasked, logged: eventLog.earlierRecords() };
+  const sourceDeps = { hub, wallMs, port, isMasked: masks.hasMask, logged: eventLog.earlierRecords() };
   const unmasked = stack.use(await openLiveSource(watched, sourceDeps));
-  const source = maskedSource(unmasked, masks.isMasked);
+  const source = maskedSource(unmasked, masks.hasMask);
   const { viewModel } = source.status;
   const connection = (): string => viewModel.label;
   const identity = { dataDir, state, connection, declaredApplications: applicationsIn(options) };

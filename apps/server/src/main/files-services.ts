@@ -2,11 +2,12 @@ import { randomInt } from 'node:crypto';
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { LazyRead } from '@vivarium/backups';
-import type { AclView, CopyPart, OpenedCopyView } from '@vivarium/contract';
+import type { CopyPart, OpenedCopyView } from '@vivarium/contract';
 import { type PastTree, PastTrees } from '@vivarium/observe';
 import type { CloseStack } from '@vivarium/platform';
 import { Masks } from '../auth/access/masks.ts';
 import { rulesOfOne } from '../auth/access/rules.ts';
+import { visibilityOf } from '../auth/access/visibility.ts';
 import type { Author } from '../base/author.ts';
 import { apiError } from '../base/faults.ts';
 import type { EnsembleAuthorizer } from '../base/principal.ts';
@@ -67,8 +68,7 @@ export async function assembleCopy(
     aliasOf,
     wallMs,
     connection: () => name,
-    isMasked: () => false,
-    shownAcl: (_author: Author, _path: string, acl: readonly AclView[]) => acl,
+    visibilityOf: (author: Author) => visibilityOf({ rules, may: () => true }, author),
     pastAt: past.treeAt,
   };
   const jobs = await JobRunner.open({
@@ -102,7 +102,7 @@ function openTreeServices(
   { masks, shared: { wallMs, aliases } }: { masks: Masks; shared: SharedServices },
   stack: CloseStack,
 ) {
-  const { isMasked } = masks;
+  const isMasked = masks.hasMask;
   const replica = () => copy.reader;
   const tree = replicaTree(() => {
     if (copy.reader === null) throw apiError('PAST_NOT_KEPT');

@@ -23,7 +23,7 @@ export function openIndex({ stack, hub, source, masks, audit, wallMs }: Ensemble
   };
   // Models ask for many znodes that do not exist, and the tap reports those that the replica does not have yet.
   const shown = (tree: TreeReader) =>
-    maskedTree(preferReplica(replica, tree, { trustsAbsence: true }), masks.isMasked, redact);
+    maskedTree(preferReplica(replica, tree, { trustsAbsence: true }), masks.hasMask, redact);
   /** Another object after each gap in the events of the recursive watch; null while there is no such watch. */
   let watch: object | null = null;
   let connectedAtMs = status.viewModel.view().client.sinceMs;

@@ -43,7 +43,7 @@ export function openReaders(context: EnsembleContext, eventLog: EventLog) {
   const observation = new TxnHistoryReader({
     transactions,
     aliases,
-    isMasked: masks.past.isMasked,
+    isMasked: masks.past.hadMask,
     catchUp: () => znodes.currentReplica(),
   });
   const sessionEnds = openSessionEnds(context, eventLog);
@@ -112,7 +112,7 @@ function openListings({ stack, hub, source, masks, wallMs }: EnsembleContext): L
   const listings = new ListingCache({
     tree: source.writer.tree,
     replica: () => source.transactions.replica(),
-    isMasked: masks.isMaskedSince,
+    isMasked: masks.hadMask,
     wallMs,
     live: {
       seesAll: () => source.status.viewModel.view().watchKind !== 'watches on what is open',

@@ -2,9 +2,7 @@ import { join } from 'node:path';
 import { isSecret } from '@vivarium/applications';
 import { type GuardView, JOB_NODES_MAX, keeperReleaseOf } from '@vivarium/contract';
 import { movedPath } from '@vivarium/jute';
-import { maySeeHashes, withShownAcl } from '../auth/access/acl-hashes.ts';
-import { maskPredicateFor } from '../auth/access/masks.ts';
-import { withPastRules } from '../auth/access/past-rules.ts';
+import { visibilityOf } from '../auth/access/visibility.ts';
 import { ApplicationOwners } from '../features/applications/ownership/application-owners.ts';
 import { EnclosingApplication } from '../features/applications/ownership/enclosing-application.ts';
 import { approvalEvent } from '../health/alerts/events.ts';
@@ -136,14 +134,14 @@ export async function openGuard(
     configWarnings: [...new Set([...(flags.configWarnings ?? []), ...(options.configWarnings ?? [])])],
     undo,
     missing,
-    writer: new ZnodeWriter({ client, reader, shown: reader.masked(context.masks.isMasked), writes, undo }),
+    writer: new ZnodeWriter({ client, reader, shown: reader.masked(context.masks.hasMask), writes, undo }),
     quotas: new Quotas(client, writes, undo, clients.chroot !== ''),
     sessionOn: sessionOpener({
       usual: client,
       writes,
       undo,
       replica: () => source.transactions.replica(),
-      isMasked: context.masks.isMasked,
+      isMasked: context.masks.hasMask,
       chroot: clients.chroot,
       wallMs,
     }),
@@ -166,8 +164,7 @@ export async function openJobs(
     past: Pick<HistoryServices['past'], 'treeAt'>;
   },
 ) {
-  const { writes, findHarm, enclosing, undo, missing, identity, quotas, moves, comparable, listings } =
-    deps;
+  const { writes, findHarm, enclosing, undo, missing, identity, quotas, moves, comparable, listings } = deps;
   const { stack, hub, source, state, connection, audit, aliases, may, rules, wallMs, log } = context;
   const { client, tree } = source.writer;
   const reading = {
@@ -209,14 +206,10 @@ export async function openJobs(
       enclosing.around(new ApplicationOwners(reader, JOB_NODES_MAX, context.declaredApplications)),
     connection,
     wallMs,
-    isMasked: (author, path) => maskPredicateFor(context, author)(path),
-    masksPast: (author, path) => maskPredicateFor(withPastRules(context), author)(path),
+    visibilityOf: (author, since) => visibilityOf(ensembleHandles.current, author, since),
     isSecret: (path) =>
-      rules().isMasked(path) || isSecret(movedPath(path, '/', source.writer.clients.chroot || '/')),
-    hasMasksFor: (author) => rules().masksBelow('/') && !may(author, 'reveal'),
+      rules().hasMask(path) || isSecret(movedPath(path, '/', source.writer.clients.chroot || '/')),
     quotaPathsIn: (path) => quotaPathsIn(source.writer.clients, client(), path),
-    showsHashes: (author, path) => maySeeHashes(may, author, path),
-    shownAcl: (author, path, acl) => withShownAcl({ may, identity }, author, { path, acl }).acl,
     aliasOf: (session) => aliases.of(session),
     watchesOn: (paths) => source.sessions.watchesOn(paths),
   });

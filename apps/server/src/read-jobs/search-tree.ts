@@ -15,32 +15,27 @@ const LINE_FEED = 0x0a;
 export async function searchTree(job: Job<'search'>, context: ReadJobContext): Promise<void> {
   const body = job.spec.body;
   const { isNamed, excerptOf } = searchMatcher(body);
-  const wants = { data: body.in.includes('data'), acl: false, stat: isNamed, mayUseReplica: true };
+  const { hides, mayHideAny } = context.visibilityOf(job.author);
+  const wants = { data: body.in.includes('data') && hides, acl: false, stat: isNamed, mayUseReplica: true };
   job.names('looked', 'names', 'data', 'hidden');
   const replica = isForReplica(body) ? await upToDate(job, context, body.under) : null;
-  const isHidden = (path: string): boolean => context.isMasked(job.author, path);
-  if (replica !== null)
-    return searchReplica(job, replica, body, isHidden, context.hasMasksFor?.(job.author) === true);
+  if (replica !== null) return searchReplica(job, replica, body, hides, mayHideAny());
   for await (const chunk of readSubtree(job, context, body.under, wants)) {
     for (const node of chunk) {
-      const { path, data, stat, fault } = node;
+      const { path, value, stat, fault } = node;
       job.add('looked');
-      if (fault !== null) job.add('hidden');
+      if (fault !== null || (value.is === 'masked' && stat.dataLength > 0)) job.add('hidden');
       if (isNamed(path)) {
         job.add('names');
         job.item('name', path, { bytes: sizeOf(node) });
       }
-      if (data == null) continue;
-      if (isHidden(path)) {
-        if (data.length > 0) job.add('hidden');
-        continue;
-      }
-      if (isEncoded(data)) {
+      if (value.is !== 'known' || value.data === null) continue;
+      if (isEncoded(value.data)) {
         // Unpacking can take long, so let other work and a cancellation in between two values.
         await pause();
         job.signal.throwIfAborted();
       }
-      const excerpt = excerptOf(data);
+      const excerpt = excerptOf(value.data);
       if (excerpt === null) continue;
       job.add('data');
       job.item('data', path, { detail: excerpt, bytes: stat.dataLength });

@@ -4,6 +4,8 @@ import { ZERO_ZXID } from '@vivarium/jute';
 import { ReplicaReader, TreeReplica } from '@vivarium/observe';
 import { describe, expect, it } from 'vitest';
 import { Entries } from '../../../../packages/observe/test/entries.ts';
+import { rulesOfOne } from '../../src/auth/access/rules.ts';
+import { visibilityOf } from '../../src/auth/access/visibility.ts';
 import { searchTree } from '../../src/read-jobs/search-tree.ts';
 import { Job } from '../../src/writes/jobs/job.ts';
 import type { ReadJobContext } from '../../src/writes/jobs/job-context.ts';
@@ -27,9 +29,13 @@ for (const [path, data] of [...SEARCHED, ...MORE]) {
   const { zxid, entry } = entries.create(path, data);
   tree.apply(zxid, entry);
 }
-const context: Pick<ReadJobContext, 'replica' | 'isMasked'> = {
+const context: Pick<ReadJobContext, 'replica' | 'visibilityOf'> = {
   replica: () => new ReplicaReader(tree, () => []),
-  isMasked: (_, path) => path === MASKED,
+  visibilityOf: (author) =>
+    visibilityOf(
+      { rules: () => ({ ...rulesOfOne(null), hasMask: (path) => path === MASKED }), may: () => false },
+      author,
+    ),
 };
 
 async function search(under: string, asked: Partial<SearchBody>): Promise<Job> {

@@ -1,21 +1,16 @@
 import type { DeclaredEnsemble } from '@vivarium/config';
-import type { JobView } from '@vivarium/contract';
-import type { Author } from '../../base/author.ts';
-import { noRight } from '../../base/faults.ts';
-import type { EnsembleAuthorizer, Principal } from '../../base/principal.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import type { MaskPredicate } from '../../tree/masked-tree.ts';
-import { isMovedUnder, pastRules } from './past-rules.ts';
+import { wasMasked } from './past-rules.ts';
 import type { EnsembleRules } from './rules.ts';
+import type { VisibilityDeps } from './visibility.ts';
 
-export interface MaskDeps {
-  readonly rules: () => EnsembleRules;
-  readonly may: EnsembleAuthorizer;
+export interface MaskDeps extends VisibilityDeps {
   readonly audit: AuditLog;
   readonly connection: () => string;
 }
 
-export interface HistoryMaskRules extends Pick<Masks, 'isMasked' | 'masksBelow'> {
+export interface HistoryMaskRules extends Pick<Masks, 'hadMask' | 'masksBelow'> {
   onChange(listener: () => void): void;
 }
 
@@ -60,14 +55,11 @@ export class Masks {
     return this.#declared()?.mask ?? [];
   }
 
-  readonly isMasked: MaskPredicate = (path) =>
-    this.#cached.rules.isMasked(path) || this.#rules().isMasked(path);
+  readonly hasMask: MaskPredicate = (path) => this.#cached.rules.hasMask(path) || this.#rules().hasMask(path);
 
-  /** Like `isMasked`, for a value that was read at `sinceMs`, and may have been moved below a mask since. */
-  readonly isMaskedSince = (path: string, sinceMs: number): boolean =>
-    [this.#cached.rules, this.#rules()].some(
-      (each) => each.isMasked(path) || isMovedUnder(each, 'isMasked', path, { sinceMs }),
-    );
+  /** Like `hasMask`, for an earlier value, which may have been moved below a mask after `sinceMs`. */
+  readonly hadMask = (path: string, sinceMs?: number): boolean =>
+    [this.#cached.rules, this.#rules()].some((each) => wasMasked(each, 'hasMask', path, { sinceMs }));
 
   /** Whether a name that was read from a value in the subtree at `path` must be hidden. */
   readonly masksBelow: MaskPredicate = (path) =>
@@ -75,9 +67,9 @@ export class Masks {
 
   /** The masks for earlier values, which follow moves. They also change with each move. */
   readonly past: HistoryMaskRules = {
-    isMasked: (path) => [this.#cached.rules, this.#rules()].some((each) => pastRules(each).isMasked(path)),
+    hadMask: (path) => this.hadMask(path),
     masksBelow: (path) =>
-      [this.#cached.rules, this.#rules()].some((each) => pastRules(each).masksNamesBelow(path)),
+      [this.#cached.rules, this.#rules()].some((each) => wasMasked(each, 'masksNamesBelow', path)),
     onChange: (listener) => {
       this.#listeners.push(listener);
       this.#pastListeners.push(listener);
@@ -112,48 +104,4 @@ export class Masks {
     const isAffected: MaskPredicate = (path) => before.rules[test](path) || this.#rules()[test](path);
     for (const listener of this.#listeners) listener(isAffected);
   }
-}
-
-/** Returns whether a znode's value stays masked for this person, who may lack the right `reveal`. */
-export function maskPredicateFor(
-  { rules, may }: Pick<MaskDeps, 'rules' | 'may'>,
-  principal: Principal & Pick<Author, 'onMaskedUse'>,
-): MaskPredicate {
-  const { isMasked } = rules();
-  if (!may(principal, 'reveal')) return isMasked;
-  return (path) => {
-    if (isMasked(path)) principal.onMaskedUse?.();
-    return false;
-  };
-}
-
-/**
- * Permits a request to see the masked value at `path`. Returns false if the value is not masked. Call `recordReveal`
- * before sending the value.
- *
- * @throws NO_RIGHT
- */
-export function permitReveal(deps: MaskDeps, path: string, principal: Principal): boolean {
-  if (!deps.rules().isMasked(path)) return false;
-  if (!deps.may(principal, 'reveal')) throw noRight('reveal');
-  return true;
-}
-
-/**
- * Whether a user may see what another user's job has found out about the subtree at `path`. The secrets of
- * applications can be in any subtree, so they count only if the job has met one.
- */
-export function maySeeFindings(
-  { rules, may }: Pick<MaskDeps, 'rules' | 'may'>,
-  { usesMasked = true }: Pick<JobView, 'usesMasked'>,
-  path: string,
-  principal: Principal,
-): boolean {
-  const { masksBelow, masksNamesBelow } = rules();
-  return !(usesMasked ? masksBelow : masksNamesBelow)(path) || may(principal, 'reveal');
-}
-
-/** @throws NO_RIGHT unless `isAllowed`, naming the right `reveal` */
-export function requireReveal(isAllowed: boolean): void {
-  if (!isAllowed) throw noRight('reveal');
 }

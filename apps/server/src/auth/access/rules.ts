@@ -20,13 +20,13 @@ export interface EnsembleRules {
   readonly needsApproval: boolean;
   /** Whether an API token is refused as the second person. */
   readonly isApproverPerson: boolean;
-  /** Whether the value of the znode at `path` is hidden from users. */
-  readonly isMasked: (path: string) => boolean;
+  /** Whether a mask is declared for the value at `path`. */
+  readonly hasMask: (path: string) => boolean;
   /** Whether the subtree at `path` can contain a znode whose value is hidden from users. */
   readonly masksBelow: (path: string) => boolean;
   /** Like `masksBelow`, without the secrets of applications, from which no name is ever read. */
   readonly masksNamesBelow: (path: string) => boolean;
-  /** The three tests above are for the current tree. `pastRules` extends them to earlier values with this function. */
+  /** The three tests above are for the current tree. `wasMasked` extends them to earlier values with this function. */
   readonly laterPaths: LaterPaths;
   /** Also follows the moves of the other entries for the same ensemble. */
   readonly isMovedByTwins?: (mask: Mask, path: string, since: MoveFilter) => boolean;
@@ -51,7 +51,7 @@ export function rulesOfOne(written: string | null): EnsembleRules {
     isReasonRequired: false,
     needsApproval: false,
     isApproverPerson: false,
-    isMasked: () => false,
+    hasMask: () => false,
     masksBelow: () => false,
     masksNamesBelow: () => false,
     laterPaths: () => [],
@@ -59,15 +59,15 @@ export function rulesOfOne(written: string | null): EnsembleRules {
 }
 
 export type MaskSettings = Pick<DeclaredEnsemble, 'mask' | 'maskSecrets' | 'chroot'>;
-export type MaskRules = Pick<EnsembleRules, 'isMasked' | 'masksBelow' | 'masksNamesBelow'>;
+export type MaskRules = Pick<EnsembleRules, 'hasMask' | 'masksBelow' | 'masksNamesBelow'>;
 
 export function maskRulesOf(declared: MaskSettings, isSecret: IsSecret, twins = NO_TWINS): MaskRules {
   const { mask, maskSecrets = true } = declared;
   const masks = [...mask.flatMap((each) => maskedBelow(declared.chroot ?? '/', each)), ...twins.mask];
-  const isMasked = (path: string): boolean => masks.some((each) => isCoveredBy(path, each));
+  const isListed = (path: string): boolean => masks.some((each) => isCoveredBy(path, each));
   const masksNamesBelow = (path: string): boolean => masks.some((each) => overlapsMask(path, each));
   return {
-    isMasked: (path) => isMasked(path) || (maskSecrets && isSecret(wholePath(declared, path))),
+    hasMask: (path) => isListed(path) || (maskSecrets && isSecret(wholePath(declared, path))),
     // An application can be at any path, so any subtree can hold a secret.
     masksBelow: (path) => maskSecrets || masksNamesBelow(path),
     masksNamesBelow,

@@ -40,7 +40,7 @@ export class TwinMoves {
     const twins = own?.rules().twins.names ?? [];
     if (own === undefined || twins.length === 0) return false;
     const entries = [name, ...twins].flatMap((each) => this.#entries.get(each) ?? []);
-    const isSubtree = mask !== 'isMasked';
+    const isSubtree = mask !== 'hasMask';
     // Each path is absolute, and maps to the entry that led there. That entry has already followed its own later moves.
     const reached = new Map<string, MovingEntry | null>([[movedPath(path, '/', own.root), null]]);
     for (const [absolute, mover] of reached)

@@ -20,7 +20,7 @@ const SEARCHED_MAX = 500;
 /** Readers of znodes, recipes and applications, for either the live tree or a past one. */
 export interface TreeReaders {
   readonly reader: Pick<ZnodeReader, 'node' | 'children' | 'access'>;
-  /** Ignores the masks. Use it only after `permitReveal`. */
+  /** Ignores the masks. Use it only after `Visibility.permitReveal`. */
   readonly unmasked: Pick<ZnodeReader, 'node' | 'matches'>;
   readonly recipes: Pick<RecipeRegistry, 'view' | 'found'>;
   readonly applications: Pick<

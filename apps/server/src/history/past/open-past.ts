@@ -97,13 +97,7 @@ export function openPast(deps: PastDeps): PastTreeReader {
       const isCurrent = (await replica?.reaches(client.lastZxid, CATCH_UP_MS)) === true;
       const ensemble = { tree: writer.tree, kindOf: kindsOf(() => transactions.replica()) };
       const read = presentOf(isCurrent ? replica : null, ensemble);
-      return countRestore({
-        past,
-        path,
-        below: isWhole,
-        read,
-        isMasked,
-      });
+      return countRestore({ past, path, below: isWhole, read, visibility: { hides: isMasked } });
     },
   };
 }
@@ -111,10 +105,10 @@ export function openPast(deps: PastDeps): PastTreeReader {
 export function openPastReader(deps: PastReaderDeps): PastReader {
   const { transactions, masks, aliases } = deps;
   let readers = new WeakMap<PastTree, PastReaders>();
-  let comparisons = new Comparisons(transactions, masks.isMasked);
+  let comparisons = new Comparisons(transactions, masks.hadMask);
   masks.onChange(() => {
     readers = new WeakMap();
-    comparisons = new Comparisons(transactions, masks.isMasked);
+    comparisons = new Comparisons(transactions, masks.hadMask);
   });
   const moments = new MomentResolver(deps, (tree) => readers.delete(tree));
 
@@ -122,7 +116,7 @@ export function openPastReader(deps: PastReaderDeps): PastReader {
     return readers.getOrInsertComputed(tree, () =>
       readersOf(
         snapshotSource(tree),
-        masks.isMasked,
+        masks.hadMask,
         (session) => aliases.of(session),
         deps.declaredApplications,
       ),

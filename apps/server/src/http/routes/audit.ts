@@ -1,9 +1,7 @@
 import type { AuditQuery, AuditRecord } from '@vivarium/contract';
 import { isAllowed } from '../../auth/access/access-rules.ts';
-import { type HashDeps, hiddenLoginsOf, maySeeHashes } from '../../auth/access/acl-hashes.ts';
-import { maskPredicateFor } from '../../auth/access/masks.ts';
-import { withPastRules } from '../../auth/access/past-rules.ts';
-import type { EnsembleRules } from '../../auth/access/rules.ts';
+import { hiddenLoginsOf, maySeeHashes } from '../../auth/access/acl-hashes.ts';
+import { type VisibilityDeps, visibilityOf } from '../../auth/access/visibility.ts';
 import { noRight } from '../../base/faults.ts';
 import type { Principal } from '../../base/principal.ts';
 import type { TeamSettings } from '../../base/team-settings.ts';
@@ -16,10 +14,9 @@ import { implementRoutes, type Routes } from './implement.ts';
 
 const ACCESS_OP = /^(?:account |token |role |set-password$)/;
 
-interface AuditRouteDeps extends HashDeps {
+interface AuditRouteDeps extends VisibilityDeps {
   readonly audit: AuditLog;
   readonly undo: UndoStore;
-  readonly rules: () => EnsembleRules;
   readonly team: TeamSettings | null;
 }
 
@@ -38,7 +35,7 @@ export const auditRoutes = (deps: AuditRouteDeps): Routes =>
       const maskPredicateOf = ({ op, at }: AuditRecord): MaskPredicate =>
         op === 'setACL'
           ? (path) => !maySeeHashes(deps.may, principal, path) || hiddenLoginsOf(deps, principal).length > 0
-          : maskPredicateFor(withPastRules(deps, { sinceMs: Date.parse(at) }), principal);
+          : visibilityOf(deps, principal, { sinceMs: Date.parse(at) }).hides;
       return {
         ...page,
         records: records.map((record) => withoutMaskedHashes(record, maskPredicateOf(record))),

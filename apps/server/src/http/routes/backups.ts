@@ -1,8 +1,8 @@
 import { storesSecrets } from '@vivarium/applications';
 import { type BackupsView, backupMoment, ROUTES } from '@vivarium/contract';
 import { nullIf } from '@vivarium/platform';
-import { type MaskDeps, requireReveal } from '../../auth/access/masks.ts';
-import { pastRules } from '../../auth/access/past-rules.ts';
+import type { MaskDeps } from '../../auth/access/masks.ts';
+import { requireReveal, visibilityOf } from '../../auth/access/visibility.ts';
 import type { CurrentBackups } from '../../backups/current-backups.ts';
 import { holdsMasked } from '../../backups/holds-masked.ts';
 import { FaultError } from '../../base/faults.ts';
@@ -23,11 +23,11 @@ interface BackupRouteDeps extends Pick<MaskDeps, 'rules' | 'may'> {
  * @throws NO_RIGHT
  */
 async function permitDownload(deps: BackupRouteDeps, id: string, principal: Principal): Promise<void> {
-  const rules = pastRules(deps.rules());
-  if (deps.may(principal, 'reveal') || !rules.masksBelow('/')) return;
-  requireReveal(!rules.masksNamesBelow('/'));
+  const { mayHideAny, maySeeFindings, hadMask } = visibilityOf(deps, principal, {});
+  if (!mayHideAny()) return;
+  requireReveal(maySeeFindings({ usesMasked: false }, '/'));
   const tree = await deps.past.treeAt(backupMoment(id)).catch(nullIf(FaultError));
-  requireReveal(tree !== null && !(await holdsMasked(tree, rules.isMasked)));
+  requireReveal(tree !== null && !(await holdsMasked(tree, hadMask)));
 }
 
 export function backupRoutes(deps: BackupRouteDeps): Routes {

@@ -1,6 +1,6 @@
-import { type MaskDeps, permitReveal } from '../../auth/access/masks.ts';
-import { withPastRules } from '../../auth/access/past-rules.ts';
+import type { MaskDeps } from '../../auth/access/masks.ts';
 import { recordReveal } from '../../auth/access/record-reveal.ts';
+import { visibilityOf } from '../../auth/access/visibility.ts';
 import type { TxnHistoryReader } from '../../source/ensemble/txns/txn-history.ts';
 import { authorOf } from './author-of.ts';
 import { implementRoutes, type Routes } from './implement.ts';
@@ -13,7 +13,7 @@ export const historyRoutes = (deps: HistoryRouteDeps): Routes =>
   implementRoutes('history', {
     'GET /api/history': async (request) => {
       const { path, reveal } = request.query;
-      const isRevealed = reveal === 'true' && permitReveal(withPastRules(deps), path, request.principal);
+      const isRevealed = reveal === 'true' && visibilityOf(deps, request.principal, {}).permitReveal(path);
       const history = await deps.observation.history(path, isRevealed);
       if (isRevealed && history.versions.some(({ withheld }) => withheld === null))
         await recordReveal(deps, [path], authorOf(request));

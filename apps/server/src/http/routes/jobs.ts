@@ -1,10 +1,11 @@
 import { createReadStream } from 'node:fs';
 import { backupOfMoment, isReadOnlyJob, type JobView, ROUTES } from '@vivarium/contract';
 import { Perms } from '@vivarium/jute';
-import { type HashDeps, hiddenLoginsOf, maySeeHashes } from '../../auth/access/acl-hashes.ts';
-import { type MaskDeps, maySeeFindings, permitReveal, requireReveal } from '../../auth/access/masks.ts';
-import { type MoveFilter, pastRules, withPastRules } from '../../auth/access/past-rules.ts';
+import { hiddenLoginsOf, maySeeHashes } from '../../auth/access/acl-hashes.ts';
+import type { MaskDeps } from '../../auth/access/masks.ts';
+import { type MoveFilter, wasMasked } from '../../auth/access/past-rules.ts';
 import { recordReveal } from '../../auth/access/record-reveal.ts';
+import { requireReveal, visibilityOf } from '../../auth/access/visibility.ts';
 import { apiError, noRight } from '../../base/faults.ts';
 import type { Principal } from '../../base/principal.ts';
 import { containsDigest, containsMasked } from '../../read-jobs/export/export-tree.ts';
@@ -34,7 +35,7 @@ import { authorOf } from './author-of.ts';
 import { implementRoutes, implementSomeRoutes, type Routes, type SomeHandlers } from './implement.ts';
 import { permitOthersAcls } from './start-job.ts';
 
-interface JobReadingDeps extends MaskDeps, HashDeps {
+interface JobReadingDeps extends MaskDeps {
   readonly jobs: JobRunner;
   /** Absent where there is nothing to compare with. */
   readonly ensembleHandles?: EnsembleHandles;
@@ -57,9 +58,9 @@ const jobReading = (deps: JobReadingDeps) =>
       permitResults(deps, principal, id);
       const page = await deps.jobs.items(id, Number(from));
       // A search has found masked values if the mask was set after it.
-      const masks = withPastRules(deps, sinceOf(deps, id));
+      const { permitReveal } = visibilityOf(deps, principal, sinceOf(deps, id));
       const revealed = page.items.flatMap(({ what, path }) =>
-        what === 'data' && permitReveal(masks, path, principal) ? path : [],
+        what === 'data' && permitReveal(path) ? path : [],
       );
       await recordReveal(deps, revealed, authorOf(request));
       return page;
@@ -73,13 +74,14 @@ const jobReading = (deps: JobReadingDeps) =>
       if (principal.person !== undefined && who !== principal.who && !maySeeHashes(deps.may, principal, root))
         throw noRight('edit');
       const { path, size } = await wholeExport(deps.jobs.folder(id), deps.jobs.view(id));
-      const rules = pastRules(deps.rules(), sinceOf(deps, id));
-      const [format, { isMasked }] = [exportFormatOf(deps.jobs.view(id)), rules];
+      const since = sinceOf(deps, id);
+      const { hadMask } = visibilityOf(deps, principal, since);
+      const format = exportFormatOf(deps.jobs.view(id));
       if (format === 'jsonl' && (await containsDigest(path, hiddenLoginsOf(deps, principal))))
         throw noRight('reveal');
       const reveals =
-        rules.masksBelow(root) &&
-        (await (format === 'zip' ? zipContainsMasked(path, root, isMasked) : containsMasked(path, isMasked)));
+        wasMasked(deps.rules(), 'masksBelow', root, since) &&
+        (await (format === 'zip' ? zipContainsMasked(path, root, hadMask) : containsMasked(path, hadMask)));
       if (reveals && !deps.may(principal, 'reveal')) throw noRight('reveal');
       if (reveals) await recordReveal(deps, [root], authorOf(request));
       // Znode data may be malicious, so browsers must download it, never render it.
@@ -118,14 +120,14 @@ export const jobRoutes = (deps: JobRouteDeps): Routes =>
         kind === 'restore' && backupOfMoment(moment ?? '') !== null && !deps.may(principal, 'backup');
       // A masked value is shown only on a request for it, which is audited.
       const since = sinceOf(deps, query.id);
-      const { isMasked } = pastRules(deps.rules(), since);
+      const { hadMask } = visibilityOf(deps, principal, since);
       const steps = await storedPlanOf(deps.jobs, query.id);
       // An undo may bring back values that only the login of somebody's shell could read.
       const us = kind === 'undo' ? await deps.identity.identities().catch(() => NO_LOGIN) : null;
       return planRows(
         steps,
         query,
-        (path) => isClosed || isMasked(path),
+        (path) => isClosed || hadMask(path),
         deps.ensembleHandles.masksOfSource(steps.spec, since),
         (acl) => us === null || aclMayGrant(acl, Perms.read, provenIdentities(us)),
       );
@@ -200,8 +202,7 @@ function permitResults(deps: JobReadingDeps, principal: Principal, id: string): 
   const job = readableJob(deps, principal, id);
   const permit = (side: MaskDeps, path: string): void =>
     requireReveal(
-      job.who === principal.who ||
-        maySeeFindings(withPastRules(side, sinceOf(deps, id)), job, path, principal),
+      job.who === principal.who || visibilityOf(side, principal, sinceOf(deps, id)).maySeeFindings(job, path),
     );
   permitMoments(deps.may, principal, deps.jobs.spec(id)?.body);
   permit(deps, job.path);

@@ -1,5 +1,5 @@
-import { type MaskDeps, maskPredicateFor } from '../../auth/access/masks.ts';
-import { withPastRules } from '../../auth/access/past-rules.ts';
+import type { MaskDeps } from '../../auth/access/masks.ts';
+import { visibilityOf } from '../../auth/access/visibility.ts';
 import { apiError } from '../../base/faults.ts';
 import { oldTreeWarnings } from '../../features/applications/old-tree-warnings.ts';
 import type { PastReader, PastTreeReader } from '../../history/past/open-past.ts';
@@ -45,7 +45,7 @@ export const pastRoutes = ({ past, jobs, rules, may, identity }: PastRouteDeps):
       const { path, at, below, digest, guard } = body;
       const verify: Verify = async () => {
         if (body.plan === undefined) {
-          const isMasked = maskPredicateFor(withPastRules({ rules, may }), principal);
+          const isMasked = visibilityOf({ rules, may }, principal, {}).hides;
           const { create, change, digest: current } = await past.restorePlan(at, path, below, isMasked);
           if (current !== digest) throw apiError('SUBTREE_CHANGED');
           return { plan: { kind: 'restorePlan', path, counts: Object.entries({ create, change }) } };

@@ -1,7 +1,7 @@
 import { COSTLY_WORDS } from '@vivarium/contract';
 import { hex64 } from '@vivarium/jute';
-import { requireReveal } from '../../auth/access/masks.ts';
 import type { EnsembleRules } from '../../auth/access/rules.ts';
+import { requireReveal } from '../../auth/access/visibility.ts';
 import { apiError, noRight } from '../../base/faults.ts';
 import type { EnsembleAuthorizer } from '../../base/principal.ts';
 import type { LoadMeter } from '../../features/load/load-meter.ts';

@@ -1,8 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { hasDigest, type JobKind, type JobResult, type JobView, type WriteGuard } from '@vivarium/contract';
 import type { FastifyRequest } from 'fastify';
-import { type MaskDeps, maySeeFindings, requireReveal } from '../../auth/access/masks.ts';
-import { withPastRules } from '../../auth/access/past-rules.ts';
+import { requireReveal, type VisibilityDeps, visibilityOf } from '../../auth/access/visibility.ts';
 import { apiError } from '../../base/faults.ts';
 import type { Principal } from '../../base/principal.ts';
 import { type AclWrite, permitEarlierAcls, type RequestedAclDeps } from '../../writes/acl/requested-acl.ts';
@@ -51,14 +50,10 @@ export function finishedPreview(jobs: JobRunner, id: string, kind: JobKind, requ
  * them that user has found to be equal.
  * @throws NO_RIGHT
  */
-export function permitPreview(
-  deps: Pick<MaskDeps, 'rules' | 'may'>,
-  preview: JobView,
-  principal: Principal,
-): void {
+export function permitPreview(deps: VisibilityDeps, preview: JobView, principal: Principal): void {
   if (preview.who === principal.who) return;
-  const masks = withPastRules(deps, { sinceMs: timeOfId(preview.id) });
-  requireReveal(maySeeFindings(masks, preview, preview.target ?? preview.path, principal));
+  const { maySeeFindings } = visibilityOf(deps, principal, { sinceMs: timeOfId(preview.id) });
+  requireReveal(maySeeFindings(preview, preview.target ?? preview.path));
 }
 
 /**

@@ -1,9 +1,9 @@
 import { type InheritedAcl, lacksHashes } from '@vivarium/contract';
 import { parentOf } from '@vivarium/jute';
-import { type HashDeps, withShownAcl } from '../../auth/access/acl-hashes.ts';
-import { type MaskDeps, maskPredicateFor, permitReveal } from '../../auth/access/masks.ts';
-import { withPastRules } from '../../auth/access/past-rules.ts';
+import { withShownAcl } from '../../auth/access/acl-hashes.ts';
+import type { MaskDeps } from '../../auth/access/masks.ts';
 import { recordReveal } from '../../auth/access/record-reveal.ts';
+import { visibilityOf } from '../../auth/access/visibility.ts';
 import { apiError } from '../../base/faults.ts';
 import type { Principal } from '../../base/principal.ts';
 import { readChildLists } from '../../tree/child-lists.ts';
@@ -22,7 +22,7 @@ import { authorOf } from './author-of.ts';
 import { implementRoutes, implementSomeRoutes, type Routes, type SomeHandlers } from './implement.ts';
 import { type ReadersDeps, readersAt } from './readers-at.ts';
 
-interface TreeReadingDeps extends ReadersDeps, MaskDeps, HashDeps {
+interface TreeReadingDeps extends ReadersDeps, MaskDeps {
   readonly names: Pick<NameFinder, 'find'>;
   readonly largest: Pick<LargestNodesList, 'list'>;
 }
@@ -38,8 +38,8 @@ const treeReading = (deps: TreeReadingDeps) =>
     }),
     'GET /api/tree/node': async (request) => {
       const { path, at, reveal } = request.query;
-      const masks = at === undefined ? deps : withPastRules(deps);
-      const isRevealed = reveal === 'true' && permitReveal(masks, path, request.principal);
+      const { permitReveal } = visibilityOf(deps, request.principal, at === undefined ? undefined : {});
+      const isRevealed = reveal === 'true' && permitReveal(path);
       const { reader, unmasked } = await readersAt(deps, at);
       const node = await (isRevealed ? unmasked : reader).node(path);
       if (isRevealed) await recordReveal(deps, [path], authorOf(request));
@@ -50,8 +50,8 @@ const treeReading = (deps: TreeReadingDeps) =>
       const { principal, body } = request;
       const { at } = body;
       const { unmasked } = await readersAt(deps, at);
-      const current = at === undefined ? deps : withPastRules(deps);
-      const masks = { unsearched: maskPredicateFor(current, principal), unshown: current.rules().isMasked };
+      const { hides, hasMask, hadMask } = visibilityOf(deps, principal, at === undefined ? undefined : {});
+      const masks = { unsearched: hides, unshown: at === undefined ? hasMask : hadMask };
       const matches = await unmasked.matches(body, masks);
       // A match in a value has the text around it.
       const revealed = matches.flatMap(({ what, path }) =>
@@ -103,7 +103,7 @@ export const treeRoutes = (deps: TreeRouteDeps): Routes =>
     'POST /api/tree/set': async (request) => {
       const { body } = request;
       const author = authorOf(request, body.guard);
-      const maskedPath = deps.rules().isMasked(body.path) ? body.path : undefined;
+      const maskedPath = deps.rules().hasMask(body.path) ? body.path : undefined;
       deps.writes.confirm(
         body.path,
         { maskedPath, ...(await deps.findHarm([body.path], 'save', author)) },

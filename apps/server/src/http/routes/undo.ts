@@ -1,7 +1,7 @@
 import type { Fault, UndoOffer } from '@vivarium/contract';
-import { type MaskDeps, permitReveal } from '../../auth/access/masks.ts';
-import { withPastRules } from '../../auth/access/past-rules.ts';
+import type { MaskDeps } from '../../auth/access/masks.ts';
 import { recordReveal, recordUnmask } from '../../auth/access/record-reveal.ts';
+import { visibilityOf } from '../../auth/access/visibility.ts';
 import { apiError } from '../../base/faults.ts';
 import { orRefusal } from '../../tree/tree-reader.ts';
 import type { SessionLogins } from '../../writes/acl/identity.ts';
@@ -80,9 +80,11 @@ export const undoRoutes = (deps: UndoRouteDeps): Routes =>
       const { id, path, reveal } = request.query;
       const steps = await stepsAt(deps.undo, id, path);
       const times = steps.map(({ write }) => write?.atMs ?? 0);
-      const pastDeps = withPastRules(deps, { sinceMs: Math.min(...times) });
-      const isRevealed = reveal === 'true' && permitReveal(pastDeps, path, request.principal);
-      const values = await changedValues(deps, steps, !isRevealed && pastDeps.rules().isMasked(path));
+      const { hadMask, permitReveal } = visibilityOf(deps, request.principal, {
+        sinceMs: Math.min(...times),
+      });
+      const isRevealed = reveal === 'true' && permitReveal(path);
+      const values = await changedValues(deps, steps, !isRevealed && hadMask(path));
       if (isRevealed && (values.data?.before !== undefined || values.data?.after !== undefined))
         await recordReveal(deps, [path], authorOf(request));
       return values;

@@ -28,6 +28,7 @@ const MISSED_MAX = 10_000;
  */
 export async function exportTree(job: Job<'export'>, context: ReadJobContext): Promise<void> {
   const { path: root } = job.spec;
+  const { hides, shownAcl } = context.visibilityOf(job.author);
   job.names('nodes', 'bytes', 'missed');
   const missed: [string, string][] = [];
   const miss = (path: string, code: string): void => {
@@ -47,16 +48,23 @@ export async function exportTree(job: Job<'export'>, context: ReadJobContext): P
     writer.line({ format: 'vivarium-znodes', version: 2, root, connection, atMs } satisfies TextExportHead);
     await flush();
     for await (const chunk of chunks) {
-      for (const read of chunk) {
-        const node = withShownAcl(job, context, read);
-        const isHidden = context.isMasked(job.author, node.path);
-        if (isHidden || node.data === undefined || node.acl === undefined) {
-          miss(node.path, isHidden ? 'MASKED' : (node.fault ?? 'NOAUTH'));
+      for (const node of chunk) {
+        const { path, value } = node;
+        const { entries } = node.acl;
+        const acl = entries !== null && hasDigest(entries) ? shownAcl(path, entries) : entries;
+        // An import may refuse such an ACL.
+        if (acl !== null && isMaskedAcl(acl)) {
+          job.add('hashless');
+          job.item('hashless', path, {});
+          job.endsPartly();
+        }
+        if (value.is !== 'known' || acl === null) {
+          miss(path, value.is === 'masked' || hides(path) ? 'MASKED' : (node.fault ?? 'NOAUTH'));
           job.endsPartly();
         } else {
-          writer.node(node.path, node.data, fieldsOf(node, node.acl, context));
+          writer.node(path, value.data, fieldsOf(node, acl, context));
           job.add('nodes');
-          if (node.stat.dataLength > 0 && context.isSecret?.(node.path)) job.add('secrets');
+          if (node.stat.dataLength > 0 && context.isSecret?.(path)) job.add('secrets');
         }
         job.add('bytes', node.stat.dataLength);
         if (writer.isFull) await flush();
@@ -72,19 +80,6 @@ export async function exportTree(job: Job<'export'>, context: ReadJobContext): P
   } finally {
     await flush().finally(() => file.close());
   }
-}
-
-/** Masks the hashes that the author may not see, and lists each ACL without them, because an import may refuse it. */
-function withShownAcl(job: Job<'export'>, context: ReadJobContext, node: SubtreeNode): SubtreeNode {
-  const { path, acl } = node;
-  if (acl === undefined || !hasDigest(acl)) return node;
-  const shown = context.shownAcl(job.author, path, acl);
-  if (isMaskedAcl(shown)) {
-    job.add('hashless');
-    job.item('hashless', path, {});
-    job.endsPartly();
-  }
-  return { ...node, acl: shown };
 }
 
 /** Whether an export file contains a masked value. It does if the mask was set after the export. */

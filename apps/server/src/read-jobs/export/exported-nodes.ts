@@ -40,7 +40,12 @@ export async function exportedNodes(
   };
   const except = root === '/' ? [systemPathOf(context)] : [];
   for (const path of except) if (only(path)) onProtected(path);
-  return readSubtree(job, context, root, { data: true, acl: true, except, only });
+  return readSubtree(job, context, root, {
+    data: context.visibilityOf(job.author).hides,
+    acl: true,
+    except,
+    only,
+  });
 }
 
 /** Returns the `exclude` patterns of an export, relative to its root. @throws BAD_EXCLUDE */

@@ -1,6 +1,7 @@
 import { pathPartsOf } from '@vivarium/backups';
 import { type AclView, type CountName, isOpenEntry, isSameAcl, LEFT_OUT_FILE } from '@vivarium/contract';
 import { joinPath, nameOf, parentOf } from '@vivarium/jute';
+import type { Visibility } from '../../auth/access/visibility.ts';
 import { isReadByAnyone, isWider } from '../../writes/acl/acl-rules.ts';
 import type { Job } from '../../writes/jobs/job.ts';
 import type { ReadJobContext } from '../../writes/jobs/job-context.ts';
@@ -27,13 +28,15 @@ export interface FileOrFolder {
 export class ZipLayout {
   readonly #job: Job<'export'>;
   readonly #context: ReadJobContext;
+  /** ACLs are compared as the author sees them, because comparing hidden hashes would confirm a guessed password. */
+  readonly #visibility: Visibility;
   /** The folder in the archive of each znode that has one. */
   readonly #folders = new Map<string, string>();
   /** The paths in the archive, each with its name as Windows and macOS compare it. */
   readonly #caseless = new Set<string>();
   /** The omitted and excluded paths, keyed by the znode whose directory records them. */
   readonly #leftOut = new Map<string, LeftOutLists>();
-  #rootAcl: readonly AclView[] | undefined;
+  #rootAcl: readonly AclView[] | null = null;
   /** The parents whose new children could get a wider ACL than the root's. */
   readonly #widerFolders = new Set<string>();
   /** Whether the archive lacks a value that it could hold. */
@@ -42,6 +45,7 @@ export class ZipLayout {
   constructor(job: Job<'export'>, context: ReadJobContext) {
     this.#job = job;
     this.#context = context;
+    this.#visibility = context.visibilityOf(job.author);
     for (const pattern of excludePatternsOf(job.spec.body))
       noteLeftOut(this.#leftOut, job.spec.path, 'excludePatterns', pattern);
   }
@@ -56,7 +60,7 @@ export class ZipLayout {
       if (nameOf(path) !== DATA_FILE) this.#note('omitted', path);
       return this.#miss(path, 'NO_FILE_NAME');
     }
-    if (isTop) this.#rootAcl = node.acl && this.#shown(path, node.acl);
+    if (isTop) this.#rootAcl = node.acl.entries && this.#visibility.shownAcl(path, node.acl.entries);
     const data = this.#dataOf(node);
     if (!isTop && isHiddenName(nameOf(path))) this.list('hiddenName', path, null);
     const isFile = !isTop && stat.numChildren === 0;
@@ -90,8 +94,8 @@ export class ZipLayout {
   }
 
   /** The children of a readable znode are known, so they can still be pruned. */
-  #noteOmitted({ path, data }: SubtreeNode, isFile: boolean): void {
-    const isUnread = data === undefined;
+  #noteOmitted({ path, value }: SubtreeNode, isFile: boolean): void {
+    const isUnread = value.is === 'denied';
     if (!isFile && isUnread) noteLeftOut(this.#leftOut, path, 'omitted', WHOLE_FOLDER);
     else if (!isFile) this.#note('omitted', joinPath(path, DATA_FILE));
     if ((isFile || isUnread) && path !== this.#job.spec.path) this.#note('omitted', path);
@@ -124,54 +128,47 @@ export class ZipLayout {
     return parent === undefined || isSpecial ? null : `${parent}/${name}`;
   }
 
-  /** Returns why the archive must not or cannot hold a value; null if it can. */
-  #whyOmitted({ path, data, acl, fault }: SubtreeNode): string | null {
-    const { author, spec } = this.#job;
+  /** Returns why the archive must not hold a value; null if it may. */
+  #whyOmitted({ path, value, acl: { entries: acl } }: SubtreeNode): string | null {
+    const { spec } = this.#job;
     const isWithheld = spec.body.withoutSecrets === true && this.#context.isSecret?.(path) === true;
-    if (isWithheld || this.#context.isMasked(author, path)) return 'MASKED';
-    if (data === undefined) return fault ?? 'NOAUTH';
-    if (spec.body.dropAcls === true) return null;
+    if (isWithheld || value.is === 'masked' || this.#visibility.hides(path)) return 'MASKED';
+    if (value.is !== 'known' || spec.body.dropAcls === true) return null;
     // An import gives a new znode its parent's ACL, which can only stand in for the root's.
-    if (acl === undefined) return 'aclUnknown';
+    if (acl === null) return 'aclUnknown';
     const isInherited = this.#isRootAcl(path, acl) && !this.#widerFolders.has(parentOf(path));
     return isReadByAnyone(acl) || isInherited ? null : 'aclRestricted';
   }
 
-  #isWiderFolder({ path, acl }: SubtreeNode): boolean {
-    if (acl === undefined || this.#rootAcl === undefined || this.#widerFolders.has(parentOf(path)))
-      return true;
-    return isWider(this.#shown(path, acl), this.#rootAcl);
+  #isWiderFolder({ path, acl: { entries: acl } }: SubtreeNode): boolean {
+    if (acl === null || this.#rootAcl === null || this.#widerFolders.has(parentOf(path))) return true;
+    return isWider(this.#visibility.shownAcl(path, acl), this.#rootAcl);
   }
 
   #isRootAcl(path: string, acl: readonly AclView[]): boolean {
-    return this.#rootAcl !== undefined && isSameAcl(this.#shown(path, acl), this.#rootAcl);
-  }
-
-  /** Comparing hashes that the author may not see would confirm a guessed password. */
-  #shown(path: string, acl: readonly AclView[]): readonly AclView[] {
-    return this.#context.shownAcl(this.#job.author, path, acl);
+    return this.#rootAcl !== null && isSameAcl(this.#visibility.shownAcl(path, acl), this.#rootAcl);
   }
 
   /** Returns the bytes to store; null if they are omitted. */
   #dataOf(node: SubtreeNode): Uint8Array | null {
-    const { path, data, acl, made } = node;
+    const { path, value, acl, made } = node;
     const whyOmitted = this.#whyOmitted(node);
-    if (whyOmitted !== null) {
+    if (whyOmitted !== null || value.is !== 'known') {
       this.lacksValues = true;
-      this.#miss(path, whyOmitted);
+      this.#miss(path, whyOmitted ?? node.fault ?? 'NOAUTH');
       return null;
     }
     this.#job.add('nodes');
-    if (data?.length && this.#context.isSecret?.(path)) this.#job.add('secrets');
-    this.#job.add('bytes', data?.length ?? 0);
-    if (acl?.some(isOpenEntry) !== true) {
+    if (value.data?.length && this.#context.isSecret?.(path)) this.#job.add('secrets');
+    this.#job.add('bytes', value.data?.length ?? 0);
+    if (acl.entries?.some(isOpenEntry) !== true) {
       const { path: root, body } = this.#job.spec;
-      const opensRoot = path === root && body.dropAcls !== true && !isReadByAnyone(acl ?? []);
+      const opensRoot = path === root && body.dropAcls !== true && !isReadByAnyone(acl.entries ?? []);
       if (opensRoot) this.#job.endsPartly();
       this.list('withoutAcl', path, opensRoot ? 'rootRestricted' : null);
     }
     if (made.kind !== 'persistent') this.list('withoutKind', path, null);
-    return data ?? new Uint8Array();
+    return value.data ?? new Uint8Array();
   }
 }
 

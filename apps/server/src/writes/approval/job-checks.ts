@@ -1,7 +1,8 @@
 import { isReadOnlyJob, type JobView, writtenPaths } from '@vivarium/contract';
 import type { PastTree } from '@vivarium/observe';
-import { type MaskDeps, requireReveal } from '../../auth/access/masks.ts';
+import type { MaskDeps } from '../../auth/access/masks.ts';
 import { isMovedUnder, isUnmaskedByRestore } from '../../auth/access/past-rules.ts';
+import { requireReveal } from '../../auth/access/visibility.ts';
 import { apiError, noRight } from '../../base/faults.ts';
 import { type ChangeFacts, requireConfirmed } from '../guard/confirmations.ts';
 import type { GuardedWrites } from '../guard/guarded-writes.ts';
@@ -75,7 +76,7 @@ export class JobChecks implements JobGate {
     const { paths = [path] } = body;
     // The planner refuses the masked znodes that it finds below these.
     const source = ensembleHandles.sourceOf(spec);
-    requireReveal(source.may(author, 'reveal') || !paths.some(source.rules().isMasked));
+    requireReveal(source.may(author, 'reveal') || !paths.some(source.rules().hasMask));
   }
 
   /**

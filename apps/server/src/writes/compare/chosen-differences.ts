@@ -7,14 +7,13 @@ import {
   COMPARISON_QUERY,
   type CompareBody,
   compareBody,
-  isMaskedAcl,
   type JobItem,
   type UploadResult,
 } from '@vivarium/contract';
 import { commonAncestor, joinPath, matcherBelow, movedPath } from '@vivarium/jute';
 import { permitAclCopy } from '../../auth/access/acl-hashes.ts';
-import { requireReveal } from '../../auth/access/masks.ts';
 import { recordMaskedUse } from '../../auth/access/record-reveal.ts';
+import { requireReveal, visibilityOf } from '../../auth/access/visibility.ts';
 import type { Author } from '../../base/author.ts';
 import { apiError, noRight } from '../../base/faults.ts';
 import { matchesSchema } from '../../base/matches-schema.ts';
@@ -83,9 +82,9 @@ export async function storeChosen(
     isExcluded,
     zxids: (digest ?? '').split(' ').map(Number),
   };
-  const { isMasked, masksBelow } = other.rules();
+  const { hasMask, masksBelow } = other.rules();
   const isMaskedThere = (path: string): boolean =>
-    isMasked(movedPath(path, compared.path, compared.otherPath));
+    hasMask(movedPath(path, compared.path, compared.otherPath));
   const masked = new Set<string>();
   async function* lines(): AsyncGenerator<Buffer> {
     const text = (objects: readonly object[]): Buffer =>
@@ -149,22 +148,23 @@ async function* readExportLines(
   const isPublic = !withAcls && what === 'onlyOther' && isReadByAnyone(await aclAround(here, top));
   const hasCounter = what === 'onlyOther' || detail?.includes('counter') === true;
   const tree = bulkReader(other.tree);
+  const { hides } = visibilityOf(other, author);
   const visit = async (source: string) => {
-    const read = await readNode({ tree, kindOf: other.kindOf }, source, { data: true, acl: true });
+    const read = await readNode({ tree, kindOf: other.kindOf }, source, { data: hides, acl: true });
     if (read?.node.made.kind === 'ephemeral') return null;
     if (read === null || hasChanged(read.node, 1)) throw apiError('SUBTREE_CHANGED');
-    const { data, acl, stat, made } = read.node;
-    if (data === undefined || acl === undefined) throw apiError('NOAUTH', { about: source });
-    const keepsOwn = withAcls || (isPublic && !isReadByAnyone(acl));
-    // An ACL whose hashes the server hides would lock out the users that it names.
-    if (keepsOwn && isMaskedAcl(acl)) throw apiError('NOAUTH', { about: source });
-    if (keepsOwn) permitAclCopy(other, here, author, source, acl);
+    const { value, acl, stat, made } = read.node;
+    requireReveal(value.is !== 'masked');
+    if (value.is !== 'known' || acl.entries === null) throw apiError('NOAUTH', { about: source });
+    const keepsOwn = withAcls || (isPublic && !isReadByAnyone(acl.entries));
+    if (keepsOwn && acl.is !== 'known') throw apiError('NOAUTH', { about: source });
+    if (keepsOwn) permitAclCopy(other, here, author, source, acl.entries);
     const { cversion, numChildren, isKeeper } = stat;
     const difference = {
       path: movedPath(source, compared.otherPath, compared.path),
-      ...dataField(data),
+      ...dataField(value.data),
       // The import replaces an open ACL with the parent's.
-      acl: (keepsOwn ? acl : OPEN_ACL).map(aclText),
+      acl: (keepsOwn ? acl.entries : OPEN_ACL).map(aclText),
       ...(made.isKnown ? { kind: made.kind, ttlMs: made.ttlMs } : {}),
       ...(hasCounter ? { stat: { cversion, numChildren, isKeeper } } : {}),
     };
@@ -172,7 +172,7 @@ async function* readExportLines(
     return {
       found: difference,
       next: children.filter((child) => child !== systemPathOf(other) && !choice.isExcluded(child)),
-      bytes: data?.length,
+      bytes: stat.dataLength,
     };
   };
   yield* walk([movedPath(top, compared.path, compared.otherPath)], visit, {

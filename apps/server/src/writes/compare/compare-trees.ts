@@ -1,8 +1,8 @@
 import { type Visit, type WalkOptions, walk } from '@vivarium/client';
 import { hasDigest, JOB_NODES_MAX } from '@vivarium/contract';
 import { hex64, joinPath, movedPath } from '@vivarium/jute';
-import { maySeeHashes } from '../../auth/access/acl-hashes.ts';
 import { recordMaskedUse } from '../../auth/access/record-reveal.ts';
+import { type Visibility, visibilityOf } from '../../auth/access/visibility.ts';
 import { apiError } from '../../base/faults.ts';
 import { bulkReader, valueBytes } from '../../tree/tree-reader.ts';
 import { type EnsembleHandle, type EnsembleHandles, systemPathOf } from '../jobs/ensemble-handles.ts';
@@ -16,6 +16,8 @@ interface OneSidedSubtree {
   readonly path: string;
   nodes: number;
 }
+
+type Side = EnsembleHandle & Visibility;
 
 interface Pair {
   readonly path: string;
@@ -31,11 +33,14 @@ export async function compareTrees(job: Job<'compare'>, ensembleHandles: Ensembl
   const [here, other] = [ensembleHandles.current, ensembleHandles.other(body, author)];
   const toOther = (path: string): string => movedPath(path, body.path, body.otherPath);
   job.names('differs', 'onlyHere', 'onlyOther', 'uncompared', 'equal', 'skipped');
-  const isMaskedHere = await begin(job, here, body.path);
-  const isMaskedInOther = await begin(job, other, body.otherPath);
+  const auditHere = await begin(job, here, body.path);
+  const auditOther = await begin(job, other, body.otherPath);
   job.digest([here, other].map(({ client }) => hex64(client().lastZxid)).join(' '));
-  const forWalk = (side: EnsembleHandle): EnsembleHandle => ({
+  // Only the values that are compared count as used.
+  const { onMaskedUse: _, ...viewer } = author;
+  const forWalk = (side: EnsembleHandle): Side => ({
     ...side,
+    ...visibilityOf(side, viewer),
     tree: bulkReader(side.tree, job.reading()),
   });
   const [ours, theirs] = [forWalk(here), forWalk(other)];
@@ -44,7 +49,7 @@ export async function compareTrees(job: Job<'compare'>, ensembleHandles: Ensembl
     if (a === null && b === null && path === body.path) throw apiError('NONODE');
     // The children of a znode that cannot be listed are unknown, not missing.
     const isListed =
-      (a?.node.data !== undefined) === (b?.node.data !== undefined) || a === null || b === null;
+      a === null || b === null || (a.node.value.is === 'denied') === (b.node.value.is === 'denied');
     const names = isListed ? [...new Set([...(a?.children ?? []), ...(b?.children ?? [])])].sort() : [];
     return {
       found: {
@@ -54,7 +59,7 @@ export async function compareTrees(job: Job<'compare'>, ensembleHandles: Ensembl
         hasSequence: mayHaveSequence(a?.children ?? [], b?.children ?? []),
       },
       next: names.map((name) => joinPath(path, name)),
-      bytes: (a?.node.data?.length ?? 0) + (b?.node.data?.length ?? 0),
+      bytes: (a?.node.stat.dataLength ?? 0) + (b?.node.stat.dataLength ?? 0),
     };
   };
   const options: WalkOptions = {
@@ -74,11 +79,11 @@ export async function compareTrees(job: Job<'compare'>, ensembleHandles: Ensembl
         if ([a, b].every((node) => node === null || node.made.kind === 'ephemeral')) job.add('skipped');
         else if (a === null || b === null) job.add(missing.add(a === null ? 'onlyOther' : 'onlyHere', path));
         else {
-          const isHidden = (await isMaskedHere(path)) || (await isMaskedInOther(toOther(path)));
+          await auditHere(path);
+          if (!ours.hides(path)) await auditOther(toOther(path));
           const isHashHidden =
-            hasDigest(a.acl ?? []) &&
-            maySeeHashes(here.may, author, path) !== maySeeHashes(other.may, author, toOther(path));
-          const { what, detail } = nodeDifference(a, b, { isHidden, isHashHidden, hasSequence });
+            hasDigest(a.acl.entries ?? []) && ours.showsHashes(path) !== theirs.showsHashes(toOther(path));
+          const { what, detail } = nodeDifference(a, b, { isHashHidden, hasSequence });
           job.add(what);
           const bytes = Math.max(a.stat.dataLength, b.stat.dataLength);
           if (what !== 'equal') job.item(what, path, { detail, bytes });
@@ -93,26 +98,24 @@ export async function compareTrees(job: Job<'compare'>, ensembleHandles: Ensembl
   }
 }
 
-/** Prepares one side, and returns the test for values that stay masked. The first masked value that passes is audited. */
+/** Prepares one side, and returns a function that audits the first of its masked values that is compared. */
 async function begin(
   job: Job<'compare'>,
   side: EnsembleHandle,
   root: string,
-): Promise<(path: string) => Promise<boolean>> {
+): Promise<(path: string) => Promise<void>> {
   await syncWithLeader(job, side);
   let isRecorded = false;
   return async (path) => {
-    if (!side.rules().isMasked(path)) return false;
-    if (!side.may(job.author, 'reveal')) return true;
-    if (!isRecorded) await recordMaskedUse(side, root, job.author);
+    if (isRecorded || !side.rules().hasMask(path) || !side.may(job.author, 'reveal')) return;
+    await recordMaskedUse(side, root, job.author);
     isRecorded = true;
     job.usesMasked = true;
-    return false;
   };
 }
 
-async function read(side: EnsembleHandle, path: string): ReturnType<typeof readNode> {
-  const node = await readNode(side, path, { data: true, acl: true });
+async function read(side: Side, path: string): ReturnType<typeof readNode> {
+  const node = await readNode(side, path, { data: side.hides, acl: true });
   if (node === null || path !== '/') return node;
   return { ...node, children: node.children.filter((name) => `/${name}` !== systemPathOf(side)) };
 }

@@ -8,8 +8,6 @@ export interface NodeDifference {
 }
 
 interface Circumstances {
-  /** Whether the value of either znode is masked. */
-  readonly isHidden: boolean;
   /** Whether there are hashes, and the author may see, and so choose, only those of one side. Equality would confirm a guess. */
   readonly isHashHidden: boolean;
   readonly hasSequence: boolean;
@@ -24,14 +22,14 @@ export function mayHaveSequence(a: readonly string[], b: readonly string[]): boo
 export function nodeDifference(
   a: SubtreeNode,
   b: SubtreeNode,
-  { isHidden, isHashHidden, hasSequence }: Circumstances,
+  { isHashHidden, hasSequence }: Circumstances,
 ): NodeDifference {
-  const data = isDataSame(a, b, isHidden);
-  const own = isHashHidden && a.acl !== undefined ? maskDigests(a.acl) : a.acl;
-  const acl = own === undefined || b.acl === undefined ? null : isSameAcl(own, b.acl);
+  const data = isDataSame(a, b);
+  const own = a.acl.entries && (isHashHidden ? maskDigests(a.acl.entries) : a.acl.entries);
+  const acl = own && b.acl.entries && isSameAcl(own, b.acl.entries);
   const aspects = { data, acl, counter: !hasSequence || isCounterSame(a, b), kind: isKindSame(a, b) };
   const differing = Object.entries(aspects).flatMap(([name, isSame]) => (isSame === false ? name : []));
-  if (data === false && !a.data?.length && !b.data?.length) differing.push('null');
+  if (data === false && a.stat.dataLength + b.stat.dataLength === 0) differing.push('null');
   const hashFault = isHashHidden && acl === true ? 'HASH_HIDDEN' : null;
   if (differing.length > 0) return { what: 'differs', detail: differing.concat(hashFault ?? []).join(' ') };
   const fault = a.fault ?? b.fault ?? (data === null ? 'MASKED' : hashFault);
@@ -39,10 +37,12 @@ export function nodeDifference(
 }
 
 /** Returns null if it is unknown. Everybody sees the size of a masked value, but its equality could confirm a guess. */
-function isDataSame({ data: a }: SubtreeNode, { data: b }: SubtreeNode, isHidden: boolean): boolean | null {
-  if (a === undefined || b === undefined) return null;
-  if (a === null || b === null || a.length !== b.length) return a === b;
-  return isHidden && a.length > 0 ? null : Buffer.compare(a, b) === 0;
+function isDataSame({ value: a, stat }: SubtreeNode, { value: b, stat: other }: SubtreeNode): boolean | null {
+  if (!('isNull' in a && 'isNull' in b)) return null;
+  if (a.isNull || b.isNull) return a.isNull && b.isNull;
+  if (a.is === 'known' && b.is === 'known' && a.data && b.data) return Buffer.compare(a.data, b.data) === 0;
+  if (stat.dataLength !== other.dataLength) return false;
+  return stat.dataLength === 0 ? true : null;
 }
 
 /**

@@ -1,7 +1,6 @@
 import type { WritingJob } from '@vivarium/contract';
 import { parentOf, type Stat } from '@vivarium/jute';
-import { maskPredicateFor } from '../../auth/access/masks.ts';
-import { withPastRules } from '../../auth/access/past-rules.ts';
+import { visibilityOf } from '../../auth/access/visibility.ts';
 import { noRight } from '../../base/faults.ts';
 import { orNull } from '../../tree/tree-reader.ts';
 import type { Job } from '../jobs/job.ts';
@@ -140,12 +139,8 @@ export class StepRunner {
     const { id, author, spec } = this.#job;
     // Since the plan was made, the author may have lost a right at the source, or the source may have been masked.
     const since = { sinceMs: readSinceMs(id, spec), exceptJob: id };
-    const isMasked = maskPredicateFor(
-      withPastRules(this.#context.ensembleHandles.sourceOf(spec), since),
-      author,
-    );
-    if (steps.some((step) => step.op === 'create' && step.from && isMasked(step.from)))
-      throw noRight('reveal');
+    const { hides } = visibilityOf(this.#context.ensembleHandles.sourceOf(spec), author, since);
+    if (steps.some((step) => step.op === 'create' && step.from && hides(step.from))) throw noRight('reveal');
     await this.#maker.learnIdentities(steps);
     const mark = await this.#maker.sync();
     const parents = new Map<string, Promise<CurrentNodeResult>>();
@@ -209,7 +204,7 @@ export class StepRunner {
     // A resumed job may compare what it has written itself, and an undo compares no value of the user's.
     const isOwn =
       current !== null && current !== 'NOAUTH' && this.#ledger.wroteEarlier(step.path, current.stat.version);
-    const mayCompare = isOwn || spec.kind === 'undo' || !this.#context.isMasked(author, step.path);
+    const mayCompare = isOwn || spec.kind === 'undo' || !this.#context.visibilityOf(author).hides(step.path);
     const verdict = evaluateStep(step, current, mayCompare, this.#maker.us);
     if (verdict.is !== 'due' || current === null || current === 'NOAUTH') return verdict;
     // An undo destroys only what its job wrote.

@@ -1,6 +1,6 @@
 import { type CompareBody, KEEPER_SYSTEM_PATH } from '@vivarium/contract';
 import type { MaskDeps } from '../../auth/access/masks.ts';
-import { type MoveFilter, pastRules } from '../../auth/access/past-rules.ts';
+import { type MoveFilter, wasMasked } from '../../auth/access/past-rules.ts';
 import { noRight } from '../../base/faults.ts';
 import type { Principal } from '../../base/principal.ts';
 import type { MaskPredicate } from '../../tree/masked-tree.ts';
@@ -57,17 +57,18 @@ export class EnsembleHandles {
     const origins = [...this.#served.values()].filter(
       (each) => each.connection() === connection && (viewer === undefined || each.may(viewer, 'view')),
     );
-    const masks = (origins.length > 0 ? origins : [this.current]).map(({ rules }) =>
-      atMs === undefined ? rules() : pastRules(rules(), { sinceMs: atMs }),
-    );
-    return (path) => masks.some(({ isMasked }) => isMasked(path));
+    const all = (origins.length > 0 ? origins : [this.current]).map(({ rules }) => rules());
+    return (path) =>
+      all.some((each) =>
+        atMs === undefined ? each.hasMask(path) : wasMasked(each, 'hasMask', path, { sinceMs: atMs }),
+      );
   }
 
   /** Returns which values of a job's source are masked: all of them, if its ensemble is no longer served. */
   masksOfSource(spec: JobSpec, since: MoveFilter): MaskPredicate {
     const ensemble = sourceEnsembleOf(spec);
-    const handle = ensemble === null ? this.current : this.#served.get(ensemble);
-    return handle === undefined ? () => true : pastRules(handle.rules(), since).isMasked;
+    const rules = (ensemble === null ? this.current : this.#served.get(ensemble))?.rules();
+    return (path) => rules === undefined || wasMasked(rules, 'hasMask', path, since);
   }
 }
 

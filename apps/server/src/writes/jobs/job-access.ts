@@ -1,14 +1,11 @@
 import { isReadOnlyJob, type JobKind, type JobView, writtenPaths } from '@vivarium/contract';
-import { maySeeFindings } from '../../auth/access/masks.ts';
-import type { EnsembleRules } from '../../auth/access/rules.ts';
-import { type EnsembleAuthorizer, idOf, type Principal } from '../../base/principal.ts';
+import { type VisibilityDeps, visibilityOf } from '../../auth/access/visibility.ts';
+import { idOf, type Principal } from '../../base/principal.ts';
 import { confirmationsOf } from '../guard/confirmations.ts';
 import type { JobRunner } from './job-runner.ts';
 
-export interface JobAccessDeps {
+export interface JobAccessDeps extends VisibilityDeps {
   readonly jobs: JobRunner;
-  readonly may: EnsembleAuthorizer;
-  readonly rules: () => EnsembleRules;
 }
 
 /**
@@ -98,7 +95,7 @@ function mayNameMasked(deps: JobAccessDeps, principal: Principal, job: JobView):
   const author = deps.jobs.spec(job.id)?.author;
   const mayStillFind =
     job.state !== 'done' && isReadOnlyJob(job.kind) && (!author || deps.may(author, 'reveal'));
-  return !maySeeFindings(deps, mayStillFind ? { usesMasked: true } : job, '/', principal);
+  return !visibilityOf(deps, principal).maySeeFindings(mayStillFind ? { usesMasked: true } : job, '/');
 }
 
 /** Shows data that a shell's own logins have read only to their owner and to the job's approvers. */

@@ -1,6 +1,7 @@
 import type { OwnerLookup } from '@vivarium/applications';
-import type { AclView } from '@vivarium/contract';
 import type { PastTree } from '@vivarium/observe';
+import type { MoveFilter } from '../../auth/access/past-rules.ts';
+import type { Visibility } from '../../auth/access/visibility.ts';
 import type { Author } from '../../base/author.ts';
 import type { ListingCache } from '../../tree/listing/listings.ts';
 import type { TreeReader } from '../../tree/tree-reader.ts';
@@ -36,18 +37,9 @@ export interface JobContext extends Required<Sources> {
   readonly unfinished: UnfinishedMark;
   readonly connection: () => string;
   readonly wallMs: () => number;
-  /** Whether the value at a path is hidden from the author of a job. */
-  readonly isMasked: (author: Author, path: string) => boolean;
-  /** The same for a value of an earlier moment. */
-  readonly masksPast: (author: Author, path: string) => boolean;
+  readonly visibilityOf: (author: Author, since?: MoveFilter) => Visibility;
   /** Whether a value is masked or a known secret, whoever asks. Such a value never goes into a directory. */
   readonly isSecret: (path: string) => boolean;
-  /** Whether the author of a job may see the password hashes in the ACL at a path. */
-  readonly showsHashes: (author: Author, path: string) => boolean;
-  /** Returns an ACL without the hashes that the author of a job may not see. */
-  readonly shownAcl: (author: Author, path: string, acl: readonly AclView[]) => readonly AclView[];
-  /** Whether any value may be hidden from the author of a job. */
-  readonly hasMasksFor: (author: Author) => boolean;
   /** Returns the paths in a subtree that have a quota. */
   readonly quotaPathsIn: (path: string) => Promise<string[]>;
   /** Returns the alias that the page shows in place of a session id. */
@@ -57,21 +49,10 @@ export interface JobContext extends Required<Sources> {
 }
 
 /** Dependencies of the jobs that only read. A tree that never changes has no `client`, and opened files no `writes`. */
-export type ReadJobContext = Partial<
-  Pick<JobContext, 'client' | 'writes' | 'masksPast' | 'hasMasksFor' | 'isSecret'>
-> &
+export type ReadJobContext = Partial<Pick<JobContext, 'client' | 'writes' | 'isSecret'>> &
   Pick<
     JobContext,
-    | 'tree'
-    | 'replica'
-    | 'kindOf'
-    | 'jobs'
-    | 'pastAt'
-    | 'connection'
-    | 'wallMs'
-    | 'isMasked'
-    | 'shownAcl'
-    | 'aliasOf'
+    'tree' | 'replica' | 'kindOf' | 'jobs' | 'pastAt' | 'connection' | 'wallMs' | 'visibilityOf' | 'aliasOf'
   > & {
     readonly listings: Pick<ListingCache, 'get'>;
   };

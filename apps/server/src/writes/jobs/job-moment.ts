@@ -1,5 +1,6 @@
 import { backupOfMoment } from '@vivarium/contract';
 import type { PastTree } from '@vivarium/observe';
+import type { Author } from '../../base/author.ts';
 import { noRight } from '../../base/faults.ts';
 import type { EnsembleAuthorizer, Principal } from '../../base/principal.ts';
 import { kindsOf } from '../../tree/node-kind.ts';
@@ -27,10 +28,8 @@ export function readsPast(spec: JobSpec): boolean {
 export async function jobContextAt(job: Job, context: ReadJobContext): Promise<ReadJobContext> {
   const at = momentOf(job.spec);
   if (at === undefined) return context;
-  return fixedJobContext(
-    { ...context, isMasked: context.masksPast ?? context.isMasked },
-    await context.pastAt(at),
-  );
+  const visibilityOf = (author: Author) => context.visibilityOf(author, {});
+  return fixedJobContext({ ...context, visibilityOf }, await context.pastAt(at));
 }
 
 /** Returns the tools with which a job reads a tree that never changes. */

@@ -4,8 +4,10 @@ import { type AclView, JOB_NODES_MAX } from '@vivarium/contract';
 import type { Stat } from '@vivarium/jute';
 import { joinPath, NO_SESSION, sortByName, ZERO_ZXID } from '@vivarium/jute';
 import { apiError } from '../../base/faults.ts';
+import type { MaskPredicate } from '../../tree/masked-tree.ts';
 import { type KindSource, kindIn, type NodeKind } from '../../tree/node-kind.ts';
 import type { Replica, ReplicaNode, ReplicaSource } from '../../tree/replica.ts';
+import { type SeenAcl, type SeenValue, seenAcl, seenValue } from '../../tree/seen.ts';
 import {
   bulkReader,
   namesOf,
@@ -26,6 +28,9 @@ const LISTED_ALONE_FROM = 1_000;
  * for many znodes.
  */
 const CATCH_UP_MS = 10_000;
+
+const UNREAD = { is: 'unread', entries: null } as const;
+const DENIED = { is: 'denied', entries: null } as const;
 
 /** Stands in for a stat that the server refuses. */
 export const NO_STAT: Stat = {
@@ -48,10 +53,9 @@ export interface SubtreeNode {
   /** False if the stat was not wanted, or was refused, as ZooKeeper does since 3.9.2. All its fields are 0 then. */
   readonly hasStat: boolean;
   readonly made: NodeKind;
-  /** The node's data; undefined if the caller did not request it or it could not be read. */
-  readonly data: Uint8Array | null | undefined;
+  readonly value: SeenValue;
   /** The node's ACL. Omits the entry that a job adds temporarily while it creates children (see `UnfinishedMark`). */
-  readonly acl: readonly AclView[] | undefined;
+  readonly acl: SeenAcl;
   /** Error code if part of the node, such as its data or ACL, could not be read. */
   readonly fault: string | null;
   /** With `WalkWants.aclFirst`: the ACL as the server sent it, if it belongs to `stat`. */
@@ -59,7 +63,8 @@ export interface SubtreeNode {
 }
 
 export interface WalkWants {
-  readonly data: boolean;
+  /** False if no values are wanted. Otherwise it says which of them are masked. */
+  readonly data: MaskPredicate | false;
   readonly acl: boolean;
   /** Chooses the znodes whose stat is needed, if neither data nor ACLs are. Names alone are read fastest. Default: all. */
   readonly stat?: (path: string) => boolean;
@@ -114,8 +119,8 @@ export async function* readSubtree(
   const replica = wants.mayUseReplica === true ? await upToDate(job, sources, top) : null;
   if (replica !== null) {
     // The replica's own walk reads a whole chunk synchronously, without a promise for each of a million znodes.
-    for await (const chunk of replica.walk(top, wants.data, job.signal))
-      yield chunk.map(fromReplica(replica));
+    for await (const chunk of replica.walk(top, wants.data !== false, job.signal))
+      yield chunk.map(fromReplica(replica, wants));
     return;
   }
   await syncWithLeader(job, sources);
@@ -127,7 +132,11 @@ export async function* readSubtree(
     const children = read.children.map((name) => joinPath(path, name));
     const isWanted = (child: string) =>
       wants.except?.includes(child) !== true && wants.only?.(child) !== false;
-    return { found: read.node, next: children.filter(isWanted), bytes: read.node.data?.length };
+    return {
+      found: read.node,
+      next: children.filter(isWanted),
+      bytes: wants.data ? read.node.stat.dataLength : undefined,
+    };
   };
   const options: WalkOptions = {
     attempt: (round) => job.withRetry(round),
@@ -164,10 +173,11 @@ export async function upToDate(job: Job, { client, replica }: Sources, top: stri
   return source !== null && (await source.reaches(newest, CATCH_UP_MS)) ? source : null;
 }
 
-function fromReplica(replica: Replica): (node: ReplicaNode) => SubtreeNode {
+function fromReplica(replica: Replica, wants: WalkWants): (node: ReplicaNode) => SubtreeNode {
   return ({ path, stat, isReadable, data }) => {
     const made = kindIn(replica, path, stat);
-    return { path, stat, hasStat: true, made, data, acl: undefined, fault: isReadable ? null : 'NOAUTH' };
+    const value = isReadable ? seenValue(path, data ?? null, wants.data) : DENIED;
+    return { path, stat, hasStat: true, made, value, acl: UNREAD, fault: isReadable ? null : 'NOAUTH' };
   };
 }
 
@@ -181,20 +191,8 @@ export async function readNode(
   // ClickHouse Keeper does not count the children of its own znodes, whose czxid is 0.
   if (first !== null && first.stat.numChildren === 0 && first.stat.czxid > 0 && isOpenAcl(first.acl)) {
     const { stat } = first;
-    const made = await kindOf(path, stat);
-    return {
-      node: {
-        path,
-        stat,
-        hasStat: true,
-        made,
-        data: undefined,
-        acl: undefined,
-        fault: null,
-        storedAcl: OPEN_ACL,
-      },
-      children: [],
-    };
+    const known = { path, stat, hasStat: true, made: await kindOf(path, stat), storedAcl: OPEN_ACL };
+    return { node: { ...known, value: UNREAD, acl: UNREAD, fault: null }, children: [] };
   }
   const [own, acl] = wants.acl
     ? await Promise.all([readContent(tree, path, wants), tree.acl(path)])
@@ -212,8 +210,8 @@ export async function readNode(
       stat,
       hasStat: knownStat !== null,
       made: await kindOf(path, stat),
-      data: content?.data,
-      acl: typeof acl === 'object' ? withoutMark(acl.acl) : undefined,
+      value: content === null ? DENIED : seenValue(path, content.data ?? null, wants.data),
+      acl: acl === 'NOAUTH' ? DENIED : acl ? seenAcl(withoutMark(acl.acl)) : UNREAD,
       fault: content === null || acl === 'NOAUTH' ? 'NOAUTH' : null,
       storedAcl:
         first?.stat.czxid === stat.czxid && first.stat.aversion === stat.aversion ? first.acl : undefined,

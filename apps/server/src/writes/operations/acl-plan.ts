@@ -1,5 +1,6 @@
-import { hasDigest, isMaskedAcl, isSameAcl, maskDigests } from '@vivarium/contract';
+import { isSameAcl, maskDigests } from '@vivarium/contract';
 import { Perms } from '@vivarium/jute';
+import { seenAcl } from '../../tree/seen.ts';
 import { isWider } from '../acl/acl-rules.ts';
 import { readSubtree } from '../jobs/read-subtree.ts';
 import type { PlannerContext } from '../plans/plan-draft.ts';
@@ -13,17 +14,18 @@ export async function planAcls({ job, context, draft }: PlannerContext<'aclPlan'
   report.names('change', 'same', 'failed');
   const checks = await StepChecks.open(job, context, top);
   const refusal = checks.refusalOf(after);
+  const { showsHashes } = context.visibilityOf(job.author);
   for await (const chunk of readSubtree(job, context, top, { data: false, acl: true })) {
-    for (const { acl } of chunk) checks.see(acl ?? null);
-    for (const { path, stat, hasStat, acl: before = null, fault } of chunk) {
+    for (const { acl } of chunk) checks.see(acl.entries);
+    for (const { path, stat, hasStat, acl, fault } of chunk) {
+      const before = acl.entries;
       // The data may change meanwhile: otherwise a subtree in use could never be restricted as a whole.
       const expects = { czxid: stat.czxid, aversion: stat.aversion };
       // Comparing a hash that the author may not see would confirm a guessed password.
-      const isHidden = before !== null && hasDigest(before) && !context.showsHashes(job.author, path);
-      const known = isHidden ? maskDigests(before) : before;
+      const seen = before === null || showsHashes(path) ? acl : seenAcl(maskDigests(before));
       if (hasStat && stat.aversion !== (aversion ?? stat.aversion))
         draft.leaveOut('failed', path, 'BADVERSION');
-      else if (!setsEqual && known !== null && !isMaskedAcl(known) && isSameAcl(known, after))
+      else if (!setsEqual && seen.is === 'known' && isSameAcl(seen.entries, after))
         draft.addSame(path, expects);
       else if (refusal !== null || !hasStat) draft.leaveOut('failed', path, refusal ?? 'NOAUTH');
       else {
@@ -35,7 +37,7 @@ export async function planAcls({ job, context, draft }: PlannerContext<'aclPlan'
           acl: after,
           undo,
         });
-        if (known === null || isWider(after, known)) warnings.unshift('wider');
+        if (seen.entries === null || isWider(after, seen.entries)) warnings.unshift('wider');
         draft.add({ op: 'change', path, expects, acl: { before, after }, ...warningsField(warnings) });
         report.add('change');
         report.item('change', path, { detail: 'acl' });

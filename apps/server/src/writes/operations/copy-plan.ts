@@ -1,7 +1,6 @@
-import { isMaskedAcl } from '@vivarium/contract';
 import { movedPath } from '@vivarium/jute';
 import { permitAclCopy } from '../../auth/access/acl-hashes.ts';
-import { maskPredicateFor } from '../../auth/access/masks.ts';
+import { visibilityOf } from '../../auth/access/visibility.ts';
 import { apiError, noRight } from '../../base/faults.ts';
 import { systemPathOf } from '../jobs/ensemble-handles.ts';
 import type { JobContext } from '../jobs/job-context.ts';
@@ -35,7 +34,6 @@ export async function planCopy(planning: PlannerContext<'copyPlan' | 'copy' | 'm
   report.names('nodes', 'kindUnknown');
   if (target === undefined) return examineSource(planning);
   report.names('create', 'skipped', 'failed');
-  const isMasked = (path: string): boolean => context.isMasked(job.author, path);
   const checks = await StepChecks.open(job, context, target, ...(kind === 'move' ? [from] : []));
   const read = currentReaderOf(job, context);
   const sourceEnsemble = context.ensembleHandles.sourceOf(job.spec);
@@ -43,8 +41,7 @@ export async function planCopy(planning: PlannerContext<'copyPlan' | 'copy' | 'm
   const planner = new TargetPlanner(draft, {
     kind: 'copy',
     read,
-    isMasked,
-    showsHashes: (path) => context.showsHashes(job.author, path),
+    visibility: context.visibilityOf(job.author),
     unmasks: unmaskTestOf(job, context),
     checks,
     isExact: false,
@@ -62,21 +59,16 @@ export async function planCopy(planning: PlannerContext<'copyPlan' | 'copy' | 'm
   const tops =
     selected === undefined ? [from].filter(only) : await placeSelection(planning, planner, selected, target);
   const source: NodeToDelete[] = [];
-  for await (const chunk of readSubtree(job, sourceEnsemble, from, {
-    data: true,
-    acl: true,
-    except,
-    tops,
-    only,
-  })) {
-    const isSourceMasked = maskPredicateFor(sourceEnsemble, job.author);
-    if (chunk.some(({ path }) => isSourceMasked(path))) throw noRight('reveal');
+  const { hides } = visibilityOf(sourceEnsemble, job.author);
+  const wants = { data: hides, acl: true, except, tops, only };
+  for await (const chunk of readSubtree(job, sourceEnsemble, from, wants)) {
+    if (chunk.some(({ path, value }) => value.is === 'masked' || hides(path))) throw noRight('reveal');
     for (const node of chunk) {
       const { path, stat, made, acl, fault } = node;
       if (node.hasStat && hasChanged(path, stat)) throw apiError('SUBTREE_CHANGED');
       if (made.kind !== 'ephemeral')
-        permitAclCopy(sourceEnsemble, context.ensembleHandles.current, job.author, path, acl ?? []);
-      if (!isForeign) checks.see(acl ?? null);
+        permitAclCopy(sourceEnsemble, context.ensembleHandles.current, job.author, path, acl.entries ?? []);
+      if (!isForeign) checks.see(acl.entries);
       if (containers.see(node)) report.add('likelyContainers');
       if (fault === null && !made.isKnown) report.add('kindUnknown');
       if (kind !== 'move' || !isChecked({ op: 'delete', path })) continue;
@@ -99,7 +91,7 @@ export async function planCopy(planning: PlannerContext<'copyPlan' | 'copy' | 'm
 }
 
 function copyOf(node: SubtreeNode, path: string, aliasOf: JobContext['aliasOf'] | null): WantedNode {
-  const { data, acl, stat, made } = node;
+  const { value, acl, stat, made } = node;
   const isEphemeral = made.kind === 'ephemeral';
   const { hasChildren, counter } = sourceNodeOf(node);
   return {
@@ -107,14 +99,14 @@ function copyOf(node: SubtreeNode, path: string, aliasOf: JobContext['aliasOf'] 
     hasChildren,
     counter,
     from: node.path,
-    data: data ?? null,
-    acl: acl ?? null,
+    data: value.is === 'known' ? value.data : null,
+    acl: acl.entries,
     kind: made.kind,
     ttlMs: made.ttlMs,
     kindKnown: made.isKnown,
     // The root of the target always exists, and keeps its own data and ACL.
     isImplied: path === '/',
-    isHidden: !isEphemeral && (data === undefined || acl === undefined || isMaskedAcl(acl)),
+    isHidden: !isEphemeral && (value.is !== 'known' || acl.is !== 'known'),
     ...(isEphemeral && aliasOf !== null ? { owner: aliasOf(stat.ephemeralOwner) } : {}),
   };
 }

@@ -22,14 +22,14 @@ export async function planEdit({ job, context, draft }: PlannerContext<'editPlan
   await syncWithLeader(job, context);
   const checks = await StepChecks.open(job, context, job.spec.path);
   const read = currentReaderOf(job, context);
-  const { isMasked } = context.ensembleHandles.current.rules();
+  const { hasMask } = context.ensembleHandles.current.rules();
   const requests: number[] = [];
   for (let from = 0; from < edits.length; from += CHUNK) {
     const chunk = edits.slice(from, from + CHUNK);
     const nodes = await Promise.all(chunk.map(({ path }) => read(path)));
     for (const [index, edit] of chunk.entries()) {
       const { path } = edit;
-      const step = isMasked(path) ? 'MASKED' : await stepOf(edit, nodes[index] ?? null, checks);
+      const step = hasMask(path) ? 'MASKED' : await stepOf(edit, nodes[index] ?? null, checks);
       if (typeof step === 'string') {
         draft.leaveOut('failed', path, step);
         continue;

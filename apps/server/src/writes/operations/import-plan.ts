@@ -29,7 +29,7 @@ export async function planImport(planning: PlannerContext<'importPlan' | 'import
   draft.report.names('create', 'change', 'same', 'conflict', 'skipped', 'failed');
   const target = (preview ?? job.spec).target ?? (await context.uploads.head(body.upload)).root;
   const sources = await ImportSources.open(context, [body.upload, ...(body.overrides ?? [])], target);
-  const { isMasked } = context.ensembleHandles.current.rules();
+  const { hasMask } = context.ensembleHandles.current.rules();
   job.usesMasked ||= sources.all.some(
     ({ upload }) => (context.uploads.maskedPaths.get(upload)?.size ?? 0) > 0,
   );
@@ -42,10 +42,9 @@ export async function planImport(planning: PlannerContext<'importPlan' | 'import
     kind: 'import',
     isForeign: true,
     read: currentReaderOf(job, context),
-    isMasked: (path) => context.isMasked(job.author, path),
-    showsHashes: (path) => context.showsHashes(job.author, path),
+    visibility: context.visibilityOf(job.author),
     requestedAcls: requestedAclsOf(context.ensembleHandles.current, job.author, checks.us),
-    unmasks: ({ path, source = 0 }) => wasMasked[source]?.(path) === true && !isMasked(path),
+    unmasks: ({ path, source = 0 }) => wasMasked[source]?.(path) === true && !hasMask(path),
     replacing(node, value) {
       const isEdited = sources.of(node).head.source === 'folder' && body.keepLineBreaks !== true;
       return isEdited && node.data !== null ? withoutEditorsLineBreak(node.data, value) : node.data;
@@ -65,11 +64,11 @@ export async function planImport(planning: PlannerContext<'importPlan' | 'import
   for await (const nodes of sources.nodes(draft, (lines) => job.advance(lines))) {
     for (const [index, node] of nodes.entries()) {
       hasContent ||= !node.isImplied && node.path !== target;
-      if (extras !== null && node.isImplied && !isMasked(node.path) && (await sources.lacksData(node)))
+      if (extras !== null && node.isImplied && !hasMask(node.path) && (await sources.lacksData(node)))
         nodes[index] = { ...node, isImplied: false };
     }
     // Comparing a masked value with the file's confirms a guess, so it is audited before its result is counted.
-    if (mayReveal && !isAudited && nodes.some(({ path }) => isMasked(path))) {
+    if (mayReveal && !isAudited && nodes.some(({ path }) => hasMask(path))) {
       await recordMaskedUse(context.ensembleHandles.current, target, job.author);
       isAudited = true;
     }

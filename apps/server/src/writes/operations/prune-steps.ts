@@ -1,9 +1,8 @@
 import { inParallel } from '@vivarium/base';
-import { isMaskedAcl } from '@vivarium/contract';
 import { isWithin, joinPath, parentOf, sortByName } from '@vivarium/jute';
 import { bulkReader, namesOf } from '../../tree/tree-reader.ts';
-import { readSubtree, type SubtreeNode } from '../jobs/read-subtree.ts';
-import type { CurrentNodeResult } from '../plans/current-node.ts';
+import { readSubtree, type SubtreeNode, type WalkWants } from '../jobs/read-subtree.ts';
+import type { SeenNodeResult } from '../plans/current-node.ts';
 import type { PlannerContext } from '../plans/plan-draft.ts';
 import { contentOf } from '../plans/step.ts';
 import type { StepChecks } from '../plans/step-checks.ts';
@@ -25,12 +24,12 @@ export class ExtraSubtrees {
   }
 
   /** Notes a znode of the source, and what is at its path. */
-  see({ path, kind, isHidden, isImplied }: WantedNode, current: CurrentNodeResult): void {
+  see({ path, kind, isHidden, isImplied }: WantedNode, current: SeenNodeResult): void {
     if (!isWithin(path, this.#root) || this.#wanted.has(path)) return;
     this.#wanted.add(path);
     if (current === null || isHidden === true || kind === 'ephemeral') return;
     // An unreadable znode already has its row, unless the source only implies it.
-    if (!isImplied && (current === 'NOAUTH' || current.data === undefined)) return;
+    if (!isImplied && (current === 'NOAUTH' || current.value.is === 'denied')) return;
     if (current === 'NOAUTH' || current.stat.numChildren > 0) this.#parents.push(path);
   }
 
@@ -69,7 +68,7 @@ export async function readExtraNodes(
   { whyUnknown = () => null, seenUntilZxid = Infinity }: PruneOptions,
   onRead?: (nodes: number) => void,
 ): Promise<ExtraNodes> {
-  const { isMasked } = context.ensembleHandles.current.rules();
+  const { hasMask } = context.ensembleHandles.current.rules();
   const kept = new Map<string, string>();
   const isHeld = (path: string): boolean => {
     const why = whyUnknown(path);
@@ -78,14 +77,13 @@ export async function readExtraNodes(
   };
   const whyKept = ({ path, stat, made, acl, fault }: SubtreeNode): string | null => {
     if (made.kind === 'ephemeral') return 'pruneEphemeral';
-    if (isMasked(path)) return 'pruneMasked';
-    // No undo could bring back an ACL whose hashes are hidden.
-    if (fault !== null || acl === undefined || isMaskedAcl(acl)) return 'pruneUnreadable';
+    if (hasMask(path)) return 'pruneMasked';
+    if (fault !== null || acl.is !== 'known') return 'pruneUnreadable';
     return stat.mzxid > seenUntilZxid ? 'changedSince' : null;
   };
   const found: NodeToDelete[] = [];
-  const wants = { data: false, acl: true, tops: roots.filter(isHeld), only: isHeld };
-  for await (const chunk of wants.tops.length === 0 ? [] : readSubtree(job, context, '/', wants)) {
+  const wants: WalkWants = { data: false, acl: true, tops: roots.filter(isHeld), only: isHeld };
+  for await (const chunk of wants.tops?.length === 0 ? [] : readSubtree(job, context, '/', wants)) {
     for (const node of chunk) {
       const why = whyKept(node);
       if (why === null) found.push({ path: node.path, stat: node.stat, made: node.made });

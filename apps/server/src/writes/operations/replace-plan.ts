@@ -37,8 +37,8 @@ export async function planReplace(planning: PlannerContext<'replacePlan' | 'repl
   if (isPartial) draft.leaveOut('failed', under, 'NOT_SEARCHED');
   const paths = job.spec.body.paths.filter((path) => isChecked({ op: 'change', path }));
   // The plan could not show the differences of a masked value, and its row would say that the value has the text.
-  const { isMasked } = context.ensembleHandles.current.rules();
-  const open = paths.filter((path) => !isMasked(path));
+  const { hasMask } = context.ensembleHandles.current.rules();
+  const open = paths.filter((path) => !hasMask(path));
   draft.report.add('masked', paths.length - open.length);
   job.usesMasked ||= open.length < paths.length;
   await syncWithLeader(job, context);

@@ -14,7 +14,7 @@ import { ExtraSubtrees, planPrune } from './prune-steps.ts';
 import { type TargetOptions, TargetPlanner } from './target-planner.ts';
 
 /** The subject of a restore: a past znode and, if `below`, its whole subtree. */
-interface Restore extends Pick<TargetOptions, 'read' | 'isMasked' | 'unmasks' | 'requestedAcls'> {
+interface Restore extends Pick<TargetOptions, 'read' | 'visibility' | 'unmasks' | 'requestedAcls'> {
   readonly past: PastTree;
   readonly path: string;
   readonly below: boolean;
@@ -45,7 +45,7 @@ export async function planRestore(planning: PlannerContext<'restorePlan' | 'rest
     path,
     below,
     read: replica === null ? currentReaderOf(job, context) : (each) => job.withRetry(() => present(each)),
-    isMasked: (each) => context.isMasked(job.author, each),
+    visibility: { hides: context.visibilityOf(job.author).hides },
     unmasks: unmaskTestOf(job, context),
     extras,
   };
@@ -81,7 +81,7 @@ export async function countRestore(restore: Omit<Restore, 'unmasks'>): Promise<R
 /** Adds the steps of a restore, and returns a digest of the znodes' current state. */
 async function addSteps(
   draft: PlanDraft,
-  { past, path, below, read, isMasked, unmasks, extras, requestedAcls }: Restore,
+  { past, path, below, read, visibility, unmasks, extras, requestedAcls }: Restore,
   checks: StepChecks | null,
   onPlanned?: (nodes: number) => void,
 ): Promise<string> {
@@ -90,7 +90,7 @@ async function addSteps(
   const planner = new TargetPlanner(draft, {
     kind: 'restore',
     read,
-    isMasked,
+    visibility,
     unmasks,
     requestedAcls,
     checks,
@@ -99,7 +99,7 @@ async function addSteps(
       extras?.see(node, current);
       if (node.isImplied && current !== null) return;
       // The replica knows the stat of an unreadable znode, but a server may refuse it. Both must give the same digest.
-      const stat = current === 'NOAUTH' || current?.data === undefined ? null : current.stat;
+      const stat = current === 'NOAUTH' || current?.value.is === 'denied' ? null : current?.stat;
       digest.update(`${node.path}\0${stat?.czxid ?? 0}\0${stat?.mzxid ?? 0}\0${stat?.aversion ?? 0}\0`);
     },
   });

@@ -9,11 +9,16 @@ import {
   type PlanWarning,
 } from '@vivarium/contract';
 import { Perms, parentOf, parentOrNull } from '@vivarium/jute';
-import type { MaskPredicate } from '../../tree/masked-tree.ts';
+import type { Visibility } from '../../auth/access/visibility.ts';
 import { isOpenAcl, isWider, isWiderForAnyone } from '../acl/acl-rules.ts';
 import type { RequestedAcls } from '../acl/own-login.ts';
 import { SequenceCounters } from '../jobs/sequence-counters.ts';
-import type { CurrentNode, CurrentNodeResult } from '../plans/current-node.ts';
+import {
+  type CurrentNodeResult,
+  type SeenNode,
+  type SeenNodeResult,
+  seenNode,
+} from '../plans/current-node.ts';
 import { oldValueOf } from '../plans/excerpt.ts';
 import type { PlanDraft } from '../plans/plan-draft.ts';
 import { base64, contentOf, type ExpectedStat, type LeftOut } from '../plans/step.ts';
@@ -31,10 +36,8 @@ const BATCH_BYTES = 4_194_304;
 export interface TargetOptions {
   /** Reads a znode of the target. */
   readonly read: (path: string) => Promise<CurrentNodeResult>;
-  /** Whether a value is masked for the author, so that comparing it would confirm a guess. */
-  readonly isMasked: MaskPredicate;
-  /** Whether the author may see the hashes in a znode's ACL. Needed if the author chooses the ACLs of the source. */
-  readonly showsHashes?: (path: string) => boolean;
+  /** Comparing a hidden value would confirm a guess. So would hashes, if the author chooses the ACLs of the source. */
+  readonly visibility: Pick<Visibility, 'hides'> & Partial<Visibility>;
   /** Needed unless the ACLs of the source are in the tree now. */
   readonly requestedAcls?: RequestedAcls | undefined;
   /** Null for a plan that is only counted. */
@@ -50,13 +53,13 @@ export interface TargetOptions {
   /** The ACL of new znodes that cannot get their parent's. */
   readonly chosenAcl?: readonly AclView[] | undefined;
   /** Returns whether a change is left out, because the user has not seen it. */
-  readonly isUnseen?: (current: CurrentNode, isWider: boolean) => boolean;
+  readonly isUnseen?: (current: SeenNode, isWider: boolean) => boolean;
   /** Whether a value is masked where it comes from, and not at its path in the target. */
   readonly unmasks: (node: WantedNode) => boolean;
   /** Returns the data to write in place of a value that the author may read. Default: that of the source. */
   readonly replacing?: (node: WantedNode, value: Uint8Array) => Uint8Array | null;
   /** Is told each znode of the source, and what is at its path. */
-  readonly onCompared?: (node: WantedNode, current: CurrentNodeResult) => void;
+  readonly onCompared?: (node: WantedNode, current: SeenNodeResult) => void;
 }
 
 /** A znode of the target, as the plan leaves it for its children. */
@@ -132,7 +135,9 @@ export class TargetPlanner {
     if (sizes.length > 0) this.#presentBytes = sizes.reduce((sum, size) => sum + size) / sizes.length;
     for (const node of nodes) {
       if (node.isImplied && this.#parents.has(node.path)) continue;
-      const current = currentNodes.get(node) ?? null;
+      // The value of an implied znode is not compared, so it does not count as used.
+      const hides = !node.isImplied && this.#options.visibility.hides;
+      const current = seenNode(node.path, currentNodes.get(node) ?? null, hides);
       this.#options.onCompared?.(node, current);
       const parent = await this.#plan(this.#adapted(node, current), current);
       if (!node.hasChildren) continue;
@@ -153,15 +158,15 @@ export class TargetPlanner {
     await this.#draft.flush();
   }
 
-  #adapted(node: WantedNode, current: CurrentNodeResult): WantedNode {
-    const { replacing, isMasked } = this.#options;
-    const value = current === 'NOAUTH' ? null : current?.data;
-    if (replacing === undefined || !value || isMasked(node.path)) return node;
-    const data = replacing(node, value);
+  #adapted(node: WantedNode, current: SeenNodeResult): WantedNode {
+    const { replacing } = this.#options;
+    const value = current === 'NOAUTH' ? null : current?.value;
+    if (replacing === undefined || value?.is !== 'known' || value.data === null) return node;
+    const data = replacing(node, value.data);
     return data === node.data ? node : { ...node, data };
   }
 
-  #plan(node: WantedNode, current: CurrentNodeResult): Parent | Promise<Parent> {
+  #plan(node: WantedNode, current: SeenNodeResult): Parent | Promise<Parent> {
     const { checks, kind } = this.#options;
     if (current !== null && current !== 'NOAUTH') checks?.see(current.acl);
     if (node.isImplied && current !== null) {
@@ -170,21 +175,21 @@ export class TargetPlanner {
       return existing(current);
     }
     if (checks?.isSystem(node.path)) return this.#leaveOut('skipped', node, 'KEEPER_SYSTEM_TREE', current);
-    const isUnreadable = current === 'NOAUTH' || (current !== null && current.data === undefined);
+    const isUnreadable = current === 'NOAUTH' || current?.value.is === 'denied';
     if (node.isHidden === true || isUnreadable)
       return this.#leaveOut(kind === 'restore' ? 'hidden' : 'failed', node, 'NOAUTH', current);
     if (node.kind === 'ephemeral') {
       this.#counters.see(node, false);
       return this.#leaveOut('skipped', node, node.owner ?? node.kind, current);
     }
-    const isSame = current !== null && hasSameData(node, current, this.#options);
+    const isSame = current !== null && hasSameData(node, current, this.#options.isExact);
     // Creating an unfinished znode again only sets its final ACL.
     if (current === null || (current.isUnfinished && isSame)) return this.#create(node, current);
     this.#counters.see(node, false);
     return this.#change(node, current, isSame);
   }
 
-  async #create(node: WantedNode, current: CurrentNode | null): Promise<Parent> {
+  async #create(node: WantedNode, current: SeenNode | null): Promise<Parent> {
     const { path, data, kind, ttlMs, hasChildren, counter } = node;
     const { checks, keepsAcls, chosenAcl } = this.#options;
     const parent = this.#parents.get(parentOf(path));
@@ -197,7 +202,7 @@ export class TargetPlanner {
     // Neither ACL will do if each gives everyone something that the other does not.
     const mayInherit = own === null && !(node.acl && parent.acl && isWiderForAnyone(parent.acl, node.acl));
     const revealsHashes =
-      this.#hidesHashes(parentOf(path), parent.acl ?? []) && this.#options.showsHashes?.(path);
+      this.#hidesHashes(parentOf(path), parent.acl ?? []) && this.#options.visibility.showsHashes?.(path);
     const inherited = mayInherit && !revealsHashes ? (checks?.inheritable(parent.acl) ?? null) : null;
     const wanted = own ?? inherited ?? chosenAcl;
     if (wanted === undefined) {
@@ -245,9 +250,9 @@ export class TargetPlanner {
     return { state: current === null ? 'new' : 'existing', acl, bound: isOpener ? parent.bound : acl };
   }
 
-  async #change(node: WantedNode, current: CurrentNode, isDataSame: boolean): Promise<Parent> {
+  async #change(node: WantedNode, current: SeenNode, isDataSame: boolean): Promise<Parent> {
     const { path, data, hasChildren, counter } = node;
-    const { checks, kind, keepsAcls, isMasked, isUnseen } = this.#options;
+    const { checks, kind, keepsAcls, isUnseen } = this.#options;
     const wanted = (keepsAcls === true ? null : node.acl) ?? (current.isUnfinished ? current.acl : null);
     const isHidden = current.acl !== null && this.#hidesHashes(path, current.acl);
     const known = isHidden ? maskDigests(current.acl) : current.acl;
@@ -277,11 +282,12 @@ export class TargetPlanner {
     const warnings =
       (await checks?.warningsOf({ path, perms, of: current.acl, acl: after, bytes: growth, undo })) ?? [];
     if (!isDataSame && this.#unmasks(node)) warnings.unshift('unmasked');
-    const old = isMasked(path) && bytes > 0 ? 'masked' : (current.data ?? null);
+    const { value } = current;
+    const old = value.is === 'known' ? value.data : bytes > 0 ? 'masked' : null;
     if (!isDataSame && checks !== null) warnings.push(...(await syntaxWarningOf(path, old, data)));
     const isUncompared = kind === 'import' && old === 'masked' && growth === 0 && isAclSame;
     if (isUncompared) this.#draft.report.add('uncompared');
-    const before = isMasked(path) ? { bytes, at: 0, excerpt: null } : oldValueOf(current.data ?? null, data);
+    const before = value.is === 'known' ? oldValueOf(value.data, data) : { bytes, at: 0, excerpt: null };
     this.#draft.add({
       op: 'change',
       path,
@@ -293,7 +299,7 @@ export class TargetPlanner {
       ...warningsField(widens ? ['wider', ...warnings] : warnings),
     });
     const aspects = isDataSame ? 'acl' : isAclSame ? 'data' : 'data acl';
-    this.#list('change', node, isMasked(path) && !isDataSame ? 'MASKED' : aspects);
+    this.#list('change', node, value.is === 'masked' && !isDataSame ? 'MASKED' : aspects);
     if (after === undefined) return existing(current);
     // The user may still choose not to overwrite, so children are judged by the narrower ACL.
     const narrower = widens ? current.acl : after;
@@ -302,7 +308,7 @@ export class TargetPlanner {
 
   /** Whether comparing an ACL would confirm a guessed password to somebody who may not see its hash. */
   #hidesHashes(path: string, acl: readonly AclView[]): boolean {
-    return hasDigest(acl) && this.#options.showsHashes?.(path) === false;
+    return hasDigest(acl) && this.#options.visibility.showsHashes?.(path) === false;
   }
 
   /** Counts a znode that gets or keeps an ACL other than the one in the source. */
@@ -348,14 +354,14 @@ export class TargetPlanner {
     what: LeftOut['what'],
     { path, from, source }: WantedNode,
     detail: string | null,
-    current: CurrentNodeResult,
+    current: SeenNodeResult,
   ): Parent {
     this.#draft.leaveOut(what, this.#options.isForeign ? path : (from ?? path), detail, source);
     return current === null ? ABSENT : existing(current);
   }
 }
 
-function existing(current: CurrentNode | 'NOAUTH'): Parent {
+function existing(current: SeenNode | 'NOAUTH'): Parent {
   if (current === 'NOAUTH') return { state: 'existing', acl: null, bound: null };
   const { acl, made, stat } = current;
   const state = made.kind === 'ephemeral' ? 'ephemeral' : 'existing';

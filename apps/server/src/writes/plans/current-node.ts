@@ -2,8 +2,10 @@ import { OPEN_ACL, ZooKeeperError } from '@vivarium/client';
 import type { AclView } from '@vivarium/contract';
 import type { Stat } from '@vivarium/jute';
 import { clientTree } from '../../tree/client-tree.ts';
+import type { MaskPredicate } from '../../tree/masked-tree.ts';
 import { kindIn, type NodeKind } from '../../tree/node-kind.ts';
 import type { Replica } from '../../tree/replica.ts';
+import { type SeenValue, seenValue } from '../../tree/seen.ts';
 import { bulkReader, orNull, orRefusal, type Refusal, type TreeReader } from '../../tree/tree-reader.ts';
 import { hasMark, withoutMark } from '../acl/unfinished-mark.ts';
 import type { Job } from '../jobs/job.ts';
@@ -28,6 +30,20 @@ export interface CurrentNode {
 
 /** A znode; null if it is missing, and `NOAUTH` if the server refuses even its stat. */
 export type CurrentNodeResult = CurrentNode | 'NOAUTH' | null;
+
+/** A znode as a planner gets it. Only the job that writes needs the real value, for its undo. */
+export type SeenNode = Omit<CurrentNode, 'data'> & { readonly value: SeenValue };
+export type SeenNodeResult = SeenNode | 'NOAUTH' | null;
+
+export function seenNode(
+  path: string,
+  node: CurrentNodeResult,
+  hides: MaskPredicate | false,
+): SeenNodeResult {
+  if (node === null || node === 'NOAUTH') return node;
+  const { data, ...rest } = node;
+  return { ...rest, value: data === undefined ? { is: 'denied' } : seenValue(path, data, hides) };
+}
 
 /** Reads a znode from the ensemble. */
 export async function readCurrent(

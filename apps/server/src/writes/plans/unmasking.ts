@@ -1,8 +1,8 @@
 import type { JobKind, JobView } from '@vivarium/contract';
 import { commonAncestor, movedPath, parentOf, topmostPaths } from '@vivarium/jute';
 import { hiddenLoginsOf, maySeeHashes, permitAclCopy } from '../../auth/access/acl-hashes.ts';
-import { requireReveal } from '../../auth/access/masks.ts';
 import { recordMaskedUse, recordUnmask } from '../../auth/access/record-reveal.ts';
+import { requireReveal } from '../../auth/access/visibility.ts';
 import type { Author } from '../../base/author.ts';
 import { apiError } from '../../base/faults.ts';
 import { requireConfirmed } from '../guard/confirmations.ts';
@@ -27,8 +27,8 @@ type NamedJob = Pick<JobView, 'id'> & { readonly spec: JobSpec };
 export function unmaskTestOf({ id, spec }: NamedJob, { ensembleHandles }: UnmaskContext): UnmaskTest {
   const since = { sinceMs: readSinceMs(id, spec), exceptJob: id };
   const isSourceMasked = ensembleHandles.masksOfSource(spec, since);
-  const { isMasked } = ensembleHandles.current.rules();
-  return ({ path, from = path }) => isSourceMasked(from) && !isMasked(path);
+  const { hasMask } = ensembleHandles.current.rules();
+  return ({ path, from = path }) => isSourceMasked(from) && !hasMask(path);
 }
 
 /**
@@ -75,19 +75,19 @@ export function maskCheckOf(job: NamedJob, context: UnmaskContext, plan: StoredP
     bringsAcls && (hidesLogin || ![current, source].every(({ may }) => maySeeHashes(may, author, '/')));
   if (!isTraced && !hidesHashes && !plan.counted('unmasked')) return null;
   const unmasks = unmaskTestOf(job, context);
-  const { isMasked } = context.ensembleHandles.current.rules();
+  const { hasMask } = context.ensembleHandles.current.rules();
   const mayReveal = source.may(author, 'reveal');
   const paths: string[] = [];
   const exposesValue = (step: PlannedStep, isWarned: boolean): boolean =>
     // An import's steps do not say where their values were, so only its preview knows whether they were masked.
-    TRACED.includes(kind) ? writesValue(step) && unmasks(step) : isWarned && !isMasked(step.path);
+    TRACED.includes(kind) ? writesValue(step) && unmasks(step) : isWarned && !hasMask(step.path);
   return {
     paths,
     add(step) {
       if (step.op === 'create' && step.inheritsAcl)
         permitAclCopy(current, current, author, parentOf(step.path), step.acl);
       if (step.op === 'create' && step.from !== undefined) {
-        requireReveal(mayReveal || !sourceRules.isMasked(step.from));
+        requireReveal(mayReveal || !sourceRules.hasMask(step.from));
         permitAclCopy(source, current, author, step.from, step.acl);
       }
       const isWarned = step.warnings?.includes('unmasked') === true;

@@ -1,9 +1,8 @@
 import { randomBytes } from 'node:crypto';
 import type { ShellBody, ShellCompletions, ShellLine, ShellResult } from '@vivarium/contract';
 import { commonStart } from '@vivarium/shell';
-import { withShownAcl } from '../../auth/access/acl-hashes.ts';
-import { permitReveal } from '../../auth/access/masks.ts';
 import { recordReveal } from '../../auth/access/record-reveal.ts';
+import { visibilityOf } from '../../auth/access/visibility.ts';
 import type { Author } from '../../base/author.ts';
 import { apiError } from '../../base/faults.ts';
 import { idOf } from '../../base/principal.ts';
@@ -51,16 +50,15 @@ export class ShellSessions {
     const [id, shell] = this.#session(session, author, timeZone);
     const plan = shell.plan(line);
     const path = plan?.words[1] ?? '/';
-    const isRevealed = plan?.command === 'get' && permitReveal(this.#options, path, author);
+    const { permitReveal, shownAcl } = visibilityOf(this.#options, author);
+    const isRevealed = plan?.command === 'get' && permitReveal(path);
     const { outcome: _outcome, ...answer } =
       plan === null || plan.right === 'view'
         ? await shell.run(line, plan)
         : await runWriting(this.#options, shell, { line, plan, author, consent, typedName });
     if (isRevealed && answer.lines.length > 0 && answer.code === null)
       await recordReveal(this.#options, [path], author);
-    const shownId = (id: string): string =>
-      withShownAcl(this.#options, author, { path, acl: [{ scheme: 'digest', id, perms: 0 }] }).acl[0]?.id ??
-      '';
+    const shownId = (id: string): string => shownAcl(path, [{ scheme: 'digest', id, perms: 0 }])[0]?.id ?? '';
     const lines =
       plan?.command === 'getAcl' ? answer.lines.map((each) => withShownIds(each, shownId)) : answer.lines;
     return { session: id, ...answer, lines: this.#shown(lines, author) };
@@ -122,7 +120,7 @@ export class ShellSessions {
     if (this.#sessions.size >= SESSIONS_MAX) this.#makeRoom();
     const fresh = randomBytes(16).toString('hex');
     const { clients, sessionOn } = this.#options;
-    const isMasked = (path: string): boolean => this.#options.rules().isMasked(path);
+    const isMasked = (path: string): boolean => this.#options.rules().hasMask(path);
     const shell = new ShellSession(owner, knownZone(timeZone), { clients, sessionOn, isMasked });
     this.#sessions.set(fresh, shell);
     const timer = setTimeout(() => void this.#end(fresh), IDLE_MS);

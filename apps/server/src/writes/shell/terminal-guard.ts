@@ -106,7 +106,7 @@ function guardsOf(entry: ResolvedEnsemble): AddressGuards {
   return {
     lock: lockOf(entry),
     prefixes: protectedPaths(chroot, writes.protect, twins.protect),
-    isMasked: maskRulesOf(entry, isSecret, twins).isMasked,
+    isMasked: maskRulesOf(entry, isSecret, twins).hasMask,
   };
 }
 
@@ -130,6 +130,6 @@ function guardsAfterConnect({ chosen, entries }: ResolvedFile, address: string):
   return {
     lock: locks.find((lock) => lock !== null) ?? null,
     prefixes: protectedPaths(chroot, [], twins.protect),
-    isMasked: maskRulesOf({ mask: [], maskSecrets, chroot }, isSecret, twins).isMasked,
+    isMasked: maskRulesOf({ mask: [], maskSecrets, chroot }, isSecret, twins).hasMask,
   };
 }

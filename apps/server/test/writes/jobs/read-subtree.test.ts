@@ -6,7 +6,6 @@ import { lineLogger, type RunningServer, startServer, zooConfigFrom } from '@viv
 import { Perms } from '@vivarium/jute';
 import { afterAll, afterEach, beforeAll, expect, it, vi } from 'vitest';
 import { clientTree } from '../../../src/tree/client-tree.ts';
-import { maskedTree } from '../../../src/tree/masked-tree.ts';
 import { kindsOf } from '../../../src/tree/node-kind.ts';
 import { Job } from '../../../src/writes/jobs/job.ts';
 import type { JobSpec } from '../../../src/writes/jobs/job-spec.ts';
@@ -33,17 +32,14 @@ afterAll(async () => {
   await rm(dataDir, { recursive: true });
 });
 
-/** Reads /top, in which /top/secret is masked. Returns the znodes, the reads by kind, and what the job reported. */
+/** Reads /top. Returns the znodes, the reads by kind, and what the job reported. */
 async function read(wants: WalkWants, options: ZooKeeperOptions = {}) {
   const client = new ZooKeeper(`127.0.0.1:${server.clientPort}`, options);
   const spies = KINDS.map((kind) => [kind, vi.spyOn(BulkReader.prototype, kind)] as const);
   const reported: unknown[] = [];
   const spec = { kind: 'search', path: '/top', author: { who: 'ada' }, body: {} } as JobSpec;
   const job: Job = new Job('job', spec, Date.now, () => reported.push(job.view.holdsBack));
-  const tree = maskedTree(
-    clientTree(() => client),
-    (path) => path === '/top/secret',
-  );
+  const tree = clientTree(() => client);
   const sources = { client: () => client, tree, replica: () => null, kindOf: kindsOf(() => null) };
   const nodes: SubtreeNode[] = [];
   for await (const chunk of readSubtree(job, sources, '/top', wants)) nodes.push(...chunk);
@@ -56,12 +52,14 @@ async function read(wants: WalkWants, options: ZooKeeperOptions = {}) {
 }
 
 it('reads the value of each znode once, lists only parents, and withholds masked values', async () => {
-  const { nodes, reads } = await read({ data: true, acl: false });
-  expect(nodes.map(({ data }) => data && Buffer.from(data).toString())).toEqual([
+  const { nodes, reads } = await read({ data: (path) => path === '/top/secret', acl: false });
+  expect(
+    nodes.map(({ value }) => (value.is === 'known' ? String(Buffer.from(value.data ?? [])) : value)),
+  ).toEqual([
     '/top',
     '/top/a',
-    undefined,
-    null,
+    expect.objectContaining({ is: 'denied' }),
+    { is: 'masked', isNull: false },
     '/top/a/leaf',
   ]);
   expect(reads).toEqual({ data: 5, names: 2, stat: 1 });
@@ -80,7 +78,10 @@ it('reads only names, except of the znodes whose stat is wanted', async () => {
 });
 
 it('shows in the job that its reads are limited, until it has read the subtree', async () => {
-  const { reported } = await read({ data: true, acl: true }, { beforeRead: () => Promise.resolve() });
+  const { reported } = await read(
+    { data: (path) => path === '/top/secret', acl: true },
+    { beforeRead: () => Promise.resolve() },
+  );
   expect(reported).toContain('limit');
   await expect.poll(() => reported.at(-1)).toBeUndefined();
 });

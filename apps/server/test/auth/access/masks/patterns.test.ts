@@ -26,7 +26,7 @@ it('masks with a * exactly what the paths that it stands for mask, also below a 
       const team = teamOf(entry('own', own, paths), entry('twin', other, []));
       return team.ensembles.map((each) => {
         const rules = rulesOf(each, undefined, resolveEnsemble(each, team.ensembles).twins);
-        return [rules.isMasked(path), rules.masksBelow(path), rules.masksNamesBelow(path)];
+        return [rules.hasMask(path), rules.masksBelow(path), rules.masksNamesBelow(path)];
       });
     };
     const actual = answers([mask]);

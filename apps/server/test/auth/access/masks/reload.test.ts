@@ -19,7 +19,7 @@ it('reports only changes of the masks, and keeps those of an ensemble that is re
   team.change({ ensembles: [declared('pay', { mask: ['/new'] })] });
   team.change({ ensembles: [] });
   expect(affected).toEqual([['/', '/old', '/new']]);
-  expect(['/old', '/new/key'].map(masks.isMasked)).toEqual([false, true]);
+  expect(['/old', '/new/key'].map(masks.hasMask)).toEqual([false, true]);
 });
 
 it("drops the name of a lock's holder from the problems when the masks change", async () => {

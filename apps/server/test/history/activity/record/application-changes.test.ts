@@ -14,7 +14,7 @@ import { ChangeRecorder } from '../../../../src/history/activity/record/record-c
 import { EventLog } from '../../../../src/history/activity/store/event-log.ts';
 
 const SOLR = 'solr:/solr';
-const NO_MASKS = { isMasked: () => false, masksBelow: () => false };
+const NO_MASKS = { hadMask: () => false, masksBelow: () => false };
 
 /** Records the changes of a Solr whose sessions have a timeout of 10 s. Session 1 expired, and 7 was closed. */
 async function recording() {
@@ -116,7 +116,7 @@ describe('the changes of an application', () => {
     recorder.add([change(100, 'left', 2), change(101, 'leader', 3, { path: '/solr/overseer_elect/leader' })]);
     recorder.flush();
     expect(lines()).toEqual(['node 2 left', 'node 3 leader']);
-    expect(lines({ masks: { isMasked: () => true, masksBelow: () => true } })).toEqual([
+    expect(lines({ masks: { hadMask: () => true, masksBelow: () => true } })).toEqual([
       'node 2 left',
       'node leader',
     ]);

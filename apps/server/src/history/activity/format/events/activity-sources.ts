@@ -14,7 +14,7 @@ import type { TimedEntry } from './list-parts.ts';
 import type { FilterDeps } from './row-filter.ts';
 import { seenEntries } from './seen-entries.ts';
 
-export const NO_MASKS = { isMasked: () => false, masksBelow: () => false };
+export const NO_MASKS = { hadMask: () => false, masksBelow: () => false };
 
 /** The records from which activity queries are answered. */
 export interface ActivitySources {
@@ -31,7 +31,7 @@ export interface ActivitySources {
   /** Returns the time up to which the index has read the transactions. Absent for opened files, which are read in full. */
   readonly tappedUntilMs?: () => number;
   /** Absent if no applications are followed. */
-  readonly masks?: Pick<Masks, 'isMasked' | 'masksBelow'>;
+  readonly masks?: Pick<Masks, 'hadMask' | 'masksBelow'>;
   /** Returns the events that the log does not have: those that are not written yet, and those of an earlier format. */
   readonly unlogged?: () => readonly LoggedEvent[];
   /** Returns a number that changes whenever `unlogged` does. */

@@ -17,7 +17,7 @@ type Change = LoggedChange & { readonly atMs: number; readonly isPartial?: boole
 
 export interface ChangesRequest extends Pick<ActivityQuery, 'application'> {
   readonly filters: Filters;
-  readonly masks: Pick<Masks, 'isMasked' | 'masksBelow'>;
+  readonly masks: Pick<Masks, 'hadMask' | 'masksBelow'>;
   readonly aliasOf: (session: bigint) => string;
   readonly addressOf: (session: bigint) => string | null;
   /** For each kind of change, the time up to which the given events are incomplete. */
@@ -100,7 +100,7 @@ function foldBursts(changes: readonly Change[]): Change[] {
 
 function entryOf(change: Change, { masks, aliasOf }: ChangesRequest): ApplicationEntry {
   const { atMs, application, name, what, how, more, masked, session } = change;
-  const isMasked = masked !== undefined && (masked.isBelow ? masks.masksBelow : masks.isMasked)(masked.path);
+  const isMasked = masked !== undefined && (masked.isBelow ? masks.masksBelow : masks.hadMask)(masked.path);
   const text = localize((t, language) =>
     [
       (isMasked ? masked.text : change.text)[language],
