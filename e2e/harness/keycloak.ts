@@ -36,6 +36,8 @@ export async function startKeycloak(realm: { readonly realm: string }): Promise<
       stdio: ['ignore', 'ignore', 'inherit'],
       env: {
         ...process.env,
+        // Most of its life is its start, which the optimizing compiler only slows down.
+        JAVA_OPTS_APPEND: '-XX:TieredStopAtLevel=1',
         KC_BOOTSTRAP_ADMIN_USERNAME: ADMIN.username,
         KC_BOOTSTRAP_ADMIN_PASSWORD: ADMIN.password,
       },
