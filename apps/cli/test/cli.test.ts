@@ -8,10 +8,11 @@ import { join } from 'node:path';
 import { lineLogger, type RunningServer, startServer, zooConfigFrom } from '@vivarium/host';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { freePort } from '../../../e2e/harness/free-port.ts';
-import { type CliArguments, parseCliArguments } from '../src/commands/cli/cli-arguments.ts';
+import type { CliArguments } from '../src/commands/cli/cli-arguments.ts';
 import { ShellHistoryFile } from '../src/commands/cli/history-file.ts';
 import { UsageError } from '../src/flags/usage-error.ts';
 import { type Ended, launcher, run } from './built.ts';
+import { parseCliArguments } from './parse-arguments.ts';
 
 let folder: string;
 let server: RunningServer;
@@ -69,6 +70,7 @@ describe('vivarium cli arguments', () => {
       ['--connect-config', 'vivarium.yaml', '--ensemble', 'prod'],
       { server: null, connectConfig: 'vivarium.yaml', ensemble: 'prod' },
     ],
+    [['--connect=a:1'], { server: 'a:1' }],
     [['--allow-unchecked'], { allowsUnchecked: true }],
     [['--json', 'ls', '-s', '/'], { isJson: true, command: ['ls', '-s', '/'] }],
   ])('%j are accepted', (args, fields) => {

@@ -1,7 +1,7 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { splitWords } from '@vivarium/jute';
 import { describe, expect, it } from 'vitest';
-import { parseCliArguments } from '../src/commands/cli/cli-arguments.ts';
+import { parseOptions } from '../src/commands/cli/cli-arguments.ts';
 import { completer } from '../src/commands/completion/completion.ts';
 import { COMMANDS } from '../src/commands.ts';
 import { parseFlags } from '../src/flags/flag.ts';
@@ -15,7 +15,7 @@ it.each(Object.entries(COMMANDS))(
     for (const line of Object.values(examples)) {
       const [first, ...args] = splitWords(line.replace(/ [|>] .*/, ''));
       expect(first).toBe(name);
-      if (name === 'cli') parseCliArguments(args);
+      if (name === 'cli') parseOptions(args);
       else parseFlags(flags, args, syntax !== undefined);
     }
   },

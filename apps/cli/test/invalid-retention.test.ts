@@ -7,7 +7,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { writeBackup } from '../../../packages/backups/test/written-backup.ts';
 import { Desktop, startStandalone, temporaryFolder } from '../../server/test/connections/desktop.ts';
 import { launcher, run } from './built.ts';
-import { parseUpArguments } from './up-arguments.ts';
+import { parseUpArguments } from './parse-arguments.ts';
 
 interface Site {
   readonly connect: string;

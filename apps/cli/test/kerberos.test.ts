@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { parseCliArguments } from '../src/commands/cli/cli-arguments.ts';
 import { targetOf } from '../src/commands/cli/cli-target.ts';
+import { parseCliArguments } from './parse-arguments.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'kerberos-flags-'));
 afterAll(() => rmSync(folder, { recursive: true }));

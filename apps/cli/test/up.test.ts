@@ -10,7 +10,7 @@ import { expect, it } from 'vitest';
 import { freePorts } from '../../../e2e/harness/free-port.ts';
 import { UsageError } from '../src/flags/usage-error.ts';
 import { launcher, run } from './built.ts';
-import { parseUpArguments } from './up-arguments.ts';
+import { parseUpArguments } from './parse-arguments.ts';
 
 it.each([
   [[], { demo: true }],

@@ -18,6 +18,8 @@ export const COMMANDS: ReadonlyMap<string, Command> = new Map(
   ].map((command) => [command.name, command]),
 );
 
+export const onlyReads = (name: string): boolean => COMMANDS.get(name)?.right === 'view';
+
 /** Commands that control the shell itself, mapped to the usage text of their arguments. */
 export const OWN_COMMANDS: ReadonlyMap<string, string> = new Map([
   ['close', ''],

@@ -2,7 +2,7 @@ export { quoteWord, splitWords } from '@vivarium/jute';
 export { permissionsText } from './acl-text.ts';
 export { checkPath } from './check-path.ts';
 
-export { COMMAND_LIST } from './command-table.ts';
+export { COMMAND_LIST, onlyReads } from './command-table.ts';
 export { type Completions, commonStart, complete } from './complete.ts';
 export { javaDate } from './java-date.ts';
 export { type Line, lineText } from './line.ts';

@@ -35,6 +35,11 @@ const RESOURCES: Partial<Record<keyof typeof ROUTES, (parts: Parts) => Promise<R
   guard: async ({ core }) => guardRoutes(core),
   jobs: async ({ jobs }) => jobRoutes(await jobs()),
   transfer: async ({ jobs }) => transferRoutes(await jobs()),
+  async shell({ jobs, stack }) {
+    const { ShellSessions } = await import('../writes/shell/shell-sessions.ts');
+    const shells = stack.use(new ShellSessions(await jobs()));
+    return (await import('../http/routes/shell.ts')).shellRoutes({ shells });
+  },
   past: async ({ monitoring, jobs }) =>
     (await import('../http/routes/past.ts')).pastRoutes({ ...(await monitoring()), ...(await jobs()) }),
   health: async ({ monitoring }) =>
@@ -145,7 +150,7 @@ function partsOf(opened: Core, options: MonitoringOptions) {
     core.comparable.set(core.name, services.ensembleHandles.current);
     return { ...core, ...services };
   });
-  return { core, monitoring, jobs };
+  return { stack: context.stack, core, monitoring, jobs };
 }
 
 function once<T>(start: () => Promise<T>): () => Promise<T> {

@@ -1,3 +1,4 @@
+import Type from 'typebox';
 import {
   shellBody,
   shellCompleteBody,
@@ -29,4 +30,6 @@ export const shellRoutes = {
     response: shellEvents,
     timeout: 'patient',
   },
+  // Ends a session at once, with its ephemeral znodes and watches.
+  'POST /api/shell/close': { right: 'view', body: shellEventsBody, response: Type.Object({}) },
 } satisfies RouteTable;

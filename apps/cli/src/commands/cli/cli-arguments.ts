@@ -2,10 +2,10 @@ import type { DeclaredKerberos, RouteOptions } from '@vivarium/config';
 import { omitUnset } from '@vivarium/platform';
 import type { TerminalConsent } from '@vivarium/server';
 import { kerberosOf, routeOf } from '../../flags/connection-flags.ts';
-import type { Flags } from '../../flags/flag.ts';
-import { parseFlags, placeholderOf, unknownFlag } from '../../flags/flag.ts';
+import type { Flags, FlagValues } from '../../flags/flag.ts';
+import { firstGiven, parseFlags, placeholderOf, unknownFlag } from '../../flags/flag.ts';
 import { UsageError } from '../../flags/usage-error.ts';
-import { FLAGS } from './command.ts';
+import { FLAGS, SERVED_FLAGS } from './command.ts';
 
 export interface CliArguments extends RouteOptions, TerminalConsent {
   /** Connect string from `-server`; null if a file may name the servers. */
@@ -36,25 +36,32 @@ export interface CliArguments extends RouteOptions, TerminalConsent {
   readonly command: readonly string[] | null;
 }
 
+export interface CliLine extends Pick<CliArguments, 'command'> {
+  readonly flags: FlagValues<typeof FLAGS>;
+}
+
 /** Parses the options. As in zkCli.sh, the first word without a dash begins the command. @throws UsageError */
-function parseOptions(args: readonly string[]) {
+export function parseOptions(args: readonly string[]): CliLine {
   const declared: Flags = FLAGS;
   const options: string[] = [];
   const words = [...args];
   while (words[0]?.startsWith('-')) {
     const word = words.shift()!;
-    const name = word.replace(/^--(?!-)/, '');
+    const [, name = word, inline] = /^--([^-=][^=]*)(?:=(.*))?$/s.exec(word) ?? [];
+    if (inline !== undefined) words.unshift(inline);
     if (!Object.hasOwn(declared, name)) throw unknownFlag(word, FLAGS);
     const hasValue = placeholderOf(declared[name]!) !== undefined;
+    if (!hasValue && inline !== undefined) throw new UsageError(`--${name} takes no value`);
     if (hasValue && words.length === 0) throw new UsageError(`no argument found for option ${word}`);
     options.push(hasValue ? `--${name}=${words.shift()}` : `--${name}`);
   }
   return { flags: parseFlags(FLAGS, options).flags, command: words.length > 0 ? words : null };
 }
 
-/** @throws UsageError */
-export function parseCliArguments(args: readonly string[]): CliArguments {
-  const { flags, command } = parseOptions(args);
+/** Returns the arguments of a shell that connects by itself. @throws UsageError */
+export function cliArgumentsOf({ flags, command }: CliLine): CliArguments {
+  const stray = firstGiven({ ...SERVED_FLAGS, data: FLAGS.data }, flags);
+  if (stray !== undefined) throw new UsageError(`--${stray} requires --url or a saved connection`);
   const { input, output, json: isJson = false, ensemble = null, 'client-config': clientFiles } = flags;
   const { 'connect-config': connectConfig = null, '-client-configuration': clientConfiguration = null } =
     flags;

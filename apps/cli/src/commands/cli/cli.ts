@@ -3,14 +3,16 @@ import { parseSessionTarget, ZooKeeperError } from '@vivarium/client';
 import { FULL_VERSION } from '@vivarium/host';
 import { decodeText } from '@vivarium/platform';
 import type { TerminalGuard } from '@vivarium/server';
-import { type Outcome, Shell } from '@vivarium/shell';
+import { complete, type Outcome, Shell } from '@vivarium/shell';
 import type { Input } from '../../flags/command.ts';
+import { namesEnsemble, withEnvironment } from '../../flags/target-flags.ts';
 import type { Terminal } from '../../terminal/terminal.ts';
-import { type CliArguments, parseCliArguments } from './cli-arguments.ts';
+import { type CliArguments, cliArgumentsOf, parseOptions } from './cli-arguments.ts';
 import { type CliOutput, jsonOutput, stderrOutput, textOutput } from './cli-output.ts';
 import { type CliTarget, targetOf } from './cli-target.ts';
 import { LineEditor } from './line-editor.ts';
-import { scriptLines, usesLostCharacters } from './script-lines.ts';
+import { runScript } from './run-script.ts';
+import { usesLostCharacters } from './script-lines.ts';
 import { SizeCheckedClient } from './size-checked-client.ts';
 import { readValue, writeValue } from './value-files.ts';
 
@@ -20,7 +22,15 @@ import { readValue, writeValue } from './value-files.ts';
  * earlier command failed.
  */
 export async function run({ args }: Input, terminal: Terminal): Promise<number> {
-  const parsed = parseCliArguments(args);
+  const { flags: given, command } = parseOptions(args);
+  // The files of other programs can name the servers too.
+  const isNamed =
+    (given['-server'] ?? given['-client-configuration'] ?? given['client-config']) !== undefined;
+  const flags = isNamed ? given : withEnvironment(given, terminal);
+  const { ensemble, ...others } = flags;
+  if (flags.url !== undefined || (ensemble !== undefined && !isNamed && !namesEnsemble(others)))
+    return (await import('./served-shell.ts')).runServedShell({ flags, command }, terminal);
+  const parsed = cliArgumentsOf({ flags, command });
   const safeguards = parsed.connectConfig === null ? null : await import('./terminal-guard.ts');
   safeguards?.checkUnlockReason(parsed.unlockReason);
   const target = await targetOf(parsed);
@@ -50,9 +60,6 @@ const DIAGNOSE_AFTER_MS = 2_000;
 
 /** Largest write unless `jute.maxbuffer` is given. The dashboard has the same. */
 const REQUEST_BYTES_MAX = 33_554_432;
-
-/** The language has no comments, but scripts contain them. They are reported as unknown commands. */
-const REMARK = /^\s*(#|\/\/)/;
 
 /** Reads the file of `reconfig -file`. As in any Java properties file, its comments may be in any encoding. */
 async function readProperties(path: string): Promise<string> {
@@ -184,39 +191,31 @@ class CliSession {
 
   async #fromTerminal(): Promise<void> {
     this.#output.printNote('Welcome to ZooKeeper!');
-    this.#terminal = new LineEditor(this.#shell, async (line, signal) => {
-      try {
-        return this.#ended(await this.#shell.run(line, signal));
-      } catch (error) {
-        if (!signal.aborted) throw error;
-        process.stderr.write('interrupted\n');
-        return false;
-      }
-    });
+    this.#terminal = new LineEditor(
+      { prompt: () => this.#shell.prompt, complete: (line) => complete(this.#shell.zk, line) },
+      async (line, signal) => {
+        try {
+          return this.#ended(await this.#shell.run(line, signal));
+        } catch (error) {
+          if (!signal.aborted) throw error;
+          process.stderr.write('interrupted\n');
+          return false;
+        }
+      },
+    );
     await this.#terminal.serve();
   }
 
   async #fromPipe(): Promise<void> {
     this.#output.printNote('Welcome to ZooKeeper!');
-    let failedLine: number | undefined;
-    for await (const { number, text, error } of scriptLines(process.stdin)) {
-      // A later line may delete what this one should have replaced.
-      if (error !== null && (error.problem === 'zero' || usesLostCharacters(this.#shell.plan(text)))) {
-        const cause =
-          error.problem === 'zero' ? `: ${error.message}` : ', which is not UTF-8. Save the script as UTF-8';
-        process.stderr.write(`Stopped before line ${number}${cause}.\n`);
-        this.#exitCode = 1;
-        break;
-      }
-      const outcome = await this.#shell.run(text);
-      if (outcome.exitCode !== 0 && !REMARK.test(text)) failedLine ??= number;
-      if (this.#ended(outcome)) break;
-    }
-    if (failedLine === undefined || this.#exitCode !== 0) return;
-    process.stderr.write(
-      `Exiting with 1, because line ${failedLine} failed. If a command may fail, run it separately and ignore its exit code.\n`,
+    this.#exitCode = await runScript(
+      async (text) => {
+        const outcome = await this.#shell.run(text);
+        this.#ended(outcome);
+        return outcome.command === null ? null : outcome;
+      },
+      (text) => usesLostCharacters(this.#shell.plan(text)),
     );
-    this.#exitCode = 1;
   }
 
   /** Prints a command's outcome. Returns whether the shell must exit. */

@@ -2,6 +2,19 @@ import { CONFIRMATIONS } from '@vivarium/contract';
 import type { Declaration } from '../../flags/command.ts';
 import { SERVER_FLAGS } from '../../flags/connection-flags.ts';
 import { under, wrong } from '../../flags/flag.ts';
+import { TARGET_FLAGS } from '../../flags/target-flags.ts';
+
+export const SERVED_FLAGS = under(
+  'With --url or a saved connection, --unlock, --confirm and --allow-unchecked apply too, and so do these:',
+  {
+    reason: { value: 'TEXT', help: 'reason for the audit log (default: that of --unlock)' },
+    ticket: { value: 'ID', help: 'ticket for the audit log' },
+    'allow-harmful': { help: CONFIRMATIONS.HARMS_APPLICATION.flag.help },
+    write: {
+      help: 'confirm anything else that the Shell page would ask about, such as a large deleteall or a write that cannot be undone',
+    },
+  },
+);
 
 export const FLAGS = {
   '-server': { value: 'HOST:PORT,…/CHROOT', help: 'servers (default: localhost:2181)' },
@@ -34,16 +47,26 @@ export const FLAGS = {
       reveal: { help: 'print and search masked values' },
     },
   ),
+  ...SERVED_FLAGS,
+  url: TARGET_FLAGS.url,
+  data: TARGET_FLAGS.data,
   ...SERVER_FLAGS,
+  ensemble: TARGET_FLAGS.ensemble,
 } as const;
 
 export const CLI: Declaration = {
   group: 'znodes',
   summary: 'run zkCli.sh commands',
-  usage: ['cli [-server HOST:PORT,…/CHROOT] [options] [command …]'],
+  usage: [
+    'cli [-server HOST:PORT,…/CHROOT] [options] [command …]',
+    'cli --url URL --ensemble NAME [options] [command …]',
+  ],
   description: `Runs zkCli.sh commands with the same output. Without a command, it reads commands from standard input;
 a terminal also provides Tab completion and history. Type "help" to list the commands.
-Unlike zkCli.sh, it exits with 1 if a command fails in part, or if any command of a script fails.`,
+Unlike zkCli.sh, it exits with 1 if a command fails in part, or if any command of a script fails.
+
+With --url or a saved connection, commands run as on the Shell page, with roles, masks, audit and undo. Output that
+is cut there exits with 1, and --json, --input, --output and --reveal are not available.`,
   flags: FLAGS,
   notes: `--connect-config reads servers, credentials and TLS from a YAML file instead of -server:
 
@@ -55,6 +78,7 @@ Unlike zkCli.sh, it exits with 1 if a command fails in part, or if any command o
   syntax: 'apache',
   examples: {
     'Read a value': 'cli -server zk1:2181 get /app/config',
+    'Write through a team server': 'cli --url https://zk.example.com --ensemble prod set /app/rate 5',
     'Set a value from a file': 'cli -server zk1:2181 --input config.json set /app/config',
   },
   exitCodes: 'that of the last command: 0 done; 1 failed; 127 unknown command. 2 for invalid arguments.',

@@ -1,23 +1,28 @@
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface, cursorTo, type Interface } from 'node:readline';
-import { complete, type Shell } from '@vivarium/shell';
+import type { Completions } from '@vivarium/shell';
 import { ShellHistoryFile } from './history-file.ts';
 
 const HISTORY_FILE = '.vivarium_cli_history';
+
+interface EditedShell {
+  prompt(): string;
+  complete(line: string): Promise<Pick<Completions, 'start' | 'words'>>;
+}
 
 /**
  * Reads lines from a terminal, with editing, completion by Tab, and the history of earlier sessions. Output
  * that arrives meanwhile, such as a watch event, is printed above the line being typed.
  */
 export class LineEditor {
-  readonly #shell: Shell;
+  readonly #shell: EditedShell;
   readonly #run: (line: string, signal: AbortSignal) => Promise<boolean>;
   #readline: Interface | null = null;
   #typing = false;
 
   /** `run` resolves to true to end the shell. */
-  constructor(shell: Shell, run: (line: string, signal: AbortSignal) => Promise<boolean>) {
+  constructor(shell: EditedShell, run: (line: string, signal: AbortSignal) => Promise<boolean>) {
     this.#shell = shell;
     this.#run = run;
   }
@@ -33,7 +38,7 @@ export class LineEditor {
       history: history.newestFirst,
       historySize: 1_000,
       completer: (line: string, done: (error: Error | null, completions: [string[], string]) => void) => {
-        complete(this.#shell.zk, line).then(
+        this.#shell.complete(line).then(
           ({ start, words }) => done(null, [[...words], line.slice(start)]),
           () => done(null, [[], line]),
         );
@@ -73,7 +78,7 @@ export class LineEditor {
   }
 
   #prompt(readline: Interface): void {
-    readline.setPrompt(this.#shell.prompt);
+    readline.setPrompt(this.#shell.prompt());
     this.#typing = true;
     readline.prompt();
   }

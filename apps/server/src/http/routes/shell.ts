@@ -8,6 +8,10 @@ export const shellRoutes = ({ shells }: { readonly shells: ShellSessions }): Rou
     'POST /api/shell': (request) => shells.run(request.body, authorOf(request, request.body.guard)),
     'POST /api/shell/complete': (request) =>
       shells.complete(request.body.session, request.body.text, authorOf(request)),
+    'POST /api/shell/close': async (request) => {
+      await shells.leave(request.body.session, authorOf(request));
+      return {};
+    },
     'POST /api/shell/events': async (request) => ({
       lines: await shells.events(request.body.session, authorOf(request)),
     }),

@@ -77,6 +77,11 @@ export class ShellSessions {
     return this.#shown(await shell.events(), author);
   }
 
+  /** Ends a shell of this author. */
+  async leave(session: string, author: Author): Promise<void> {
+    if (this.#sessions.get(session)?.owner === idOf(author)) await this.#end(session);
+  }
+
   /** Returns the session with which the author's shell wrote the record `id`, if its undo may need that session's logins. */
   loginsFor(id: string, author: Author): WriteSession | undefined {
     return this.#makerOf(id, author)?.logins;

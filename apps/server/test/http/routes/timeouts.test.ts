@@ -105,6 +105,7 @@ describe('request time limit', () => {
       'GET /api/backups',
       'GET /api/backups/file',
       'GET /api/children/rows',
+      'GET /api/ensemble/status',
       'GET /api/files/copy',
       'GET /api/files/repair-plan',
       'GET /api/files/report',

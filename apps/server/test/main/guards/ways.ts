@@ -4,7 +4,7 @@ import type { TeamSource } from '@vivarium/config';
 import type { AddEnsembleResult } from '@vivarium/contract';
 import { onTestFinished } from 'vitest';
 import { Document } from 'yaml';
-import { parseUpArguments } from '../../../../cli/test/up-arguments.ts';
+import { parseUpArguments } from '../../../../cli/test/parse-arguments.ts';
 import { ApiTokens } from '../../../src/auth/login/api-tokens.ts';
 import { startDashboard } from '../../../src/main/start-dashboard.ts';
 import { serveTeam } from '../../../src/main/team/serve-team.ts';
