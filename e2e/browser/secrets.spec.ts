@@ -22,6 +22,7 @@ const invitations = new Map<string, string>();
 let folder: string;
 let config: string;
 let origin: string;
+let connect: string;
 let stop: () => Promise<void>;
 let askers: Record<'viewer' | 'editor' | 'admin', Asker>;
 
@@ -35,6 +36,7 @@ test.beforeEach(async ({ vivarium }) => {
   config = join(folder, 'vivarium.yaml');
   const listen = `127.0.0.1:${await freePort()}`;
   origin = `http://${listen}`;
+  connect = vivarium.members.join(',');
   writeFileSync(
     config,
     `version: 1
@@ -42,7 +44,7 @@ server: { listen: '${listen}' }
 login: { local: true }
 ensembles:
   - name: pay
-    connect: '${vivarium.members.join(',')}'
+    connect: '${connect}'
     watch: { probe: false, tap: true, adminPort: 0 }
     writes: { mode: review }
     mask: [/vault]
@@ -188,7 +190,7 @@ async function checkSecret(
     const known = asksAboutJobs
       ? { paths: [PASSWORD_PATH, ...JOB_PATHS], ids: jobs.map(({ id }) => id) }
       : {};
-    const team = { zk: other, now, as: (who: keyof typeof askers) => askers[who] };
+    const team = { zk: other, connect, now, as: (who: keyof typeof askers) => askers[who] };
     const sweep = new Sweep(team, tree, 'viewer', [...(asksAboutJobs ? moments : []), await now()], known);
     await sweep.run();
     expect(sweep.answers.filter(({ text }) => tree.traceIn(text) !== null)).toEqual([]);

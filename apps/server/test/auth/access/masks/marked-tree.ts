@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
-import type { ZooKeeper } from '@vivarium/client';
+import { OPEN_ACL, type ZooKeeper } from '@vivarium/client';
+import type { AclView } from '@vivarium/contract';
 import { parentOrNull } from '@vivarium/jute';
 
 /** As long as `localhost` and `127.0.0.1`, so that it can replace them in the binary data of the recorded trees. */
@@ -33,7 +34,7 @@ interface RecordedNode {
 export class MarkedTree {
   readonly #zk: ZooKeeper;
   readonly #made = new Set<string>(['/']);
-  readonly #traces = new Set([MARKER, Buffer.from(MARKER).toString('hex'), ...base64Forms(MARKER)]);
+  readonly #traces = new Set(tracesOf(MARKER));
 
   constructor(zk: ZooKeeper) {
     this.#zk = zk;
@@ -41,11 +42,7 @@ export class MarkedTree {
 
   /** Returns the text around the marker, its encodings, or the SHA-256 of a marked value; null if there is none. */
   traceIn(text: string): string | null {
-    for (const trace of this.#traces) {
-      const index = text.indexOf(trace);
-      if (index >= 0) return text.slice(Math.max(0, index - 60), index + 60);
-    }
-    return null;
+    return excerptAround(text, this.#traces);
   }
 
   async plantRecipes(): Promise<void> {
@@ -78,20 +75,40 @@ export class MarkedTree {
   }
 
   /** Creates a znode and its missing parents. */
-  async plant(path: string, latin1 = MARKER, isEphemeral = false): Promise<void> {
+  async plant(
+    path: string,
+    latin1 = MARKER,
+    isEphemeral = false,
+    acl: readonly AclView[] = OPEN_ACL,
+  ): Promise<void> {
     const data = Buffer.from(latin1, 'latin1');
-    if (latin1.includes(MARKER)) {
-      for (const form of ['hex', 'base64'] as const)
-        this.#traces.add(createHash('sha256').update(data).digest(form));
-    }
+    if (latin1.includes(MARKER)) for (const hash of hashesOf(data)) this.#traces.add(hash);
     this.#made.add(path);
     const parent = parentOrNull(path) ?? '/';
     // A session's requests run in order, so the parent need not be awaited first.
     await Promise.all([
       this.#made.has(parent) || this.plant(parent, ''),
-      this.#zk.create(path, data, { mode: isEphemeral ? 'ephemeral' : 'persistent' }),
+      this.#zk.create(path, data, { acl, mode: isEphemeral ? 'ephemeral' : 'persistent' }),
     ]);
   }
+}
+
+/** Returns the forms in which a secret can be in an answer: plain, encoded or hashed. */
+export function tracesOf(secret: string): string[] {
+  return [secret, Buffer.from(secret).toString('hex'), ...base64Forms(secret), ...hashesOf(secret)];
+}
+
+/** Returns the text around the first of these traces that it has; null if it has none. */
+export function excerptAround(text: string, traces: Iterable<string>): string | null {
+  for (const trace of traces) {
+    const index = text.indexOf(trace);
+    if (index >= 0) return text.slice(Math.max(0, index - 60), index + 60);
+  }
+  return null;
+}
+
+function hashesOf(data: string | Buffer): string[] {
+  return (['hex', 'base64'] as const).map((form) => createHash('sha256').update(data).digest(form));
 }
 
 /** Returns the base64 characters that depend only on `text`, for each of its three possible alignments. */

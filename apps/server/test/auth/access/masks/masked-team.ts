@@ -35,6 +35,8 @@ export interface MaskedTeam {
   readonly backups: string;
   /** Opens a new session, which has its own rate limit. */
   as(who: Who): Asker;
+  /** Opens a session of another person with that role, which no later call of `as` ends. */
+  onlooker(who: Who): Asker;
   /** Opens an admin's session as a browser does. */
   page(): Asker;
   /** Returns a client with an admin's API token. */
@@ -92,7 +94,7 @@ export function startMaskedTeam(stored: NoticeFacts, options: TeamOptions = {}):
     const team = new TestSettings(
       [ensemble],
       [...ROLES, 'operator' as const].map((role) => ({
-        ...line(role, [`local:${role}`, `token:${role}`], ['*']),
+        ...line(role, [`local:${role}`, `local:other-${role}`, `token:${role}`], ['*']),
         ...((role === 'admin' || role === 'operator') && { hasBackups: true as const }),
       })),
     );
@@ -117,8 +119,8 @@ export function startMaskedTeam(stored: NoticeFacts, options: TeamOptions = {}):
     await add();
     await server.listen(0);
     const base = `http://127.0.0.1:${server.port}`;
-    const as = (who: Who): Asker => {
-      const principal = signedIn(`local:${who}`);
+    const as = (name: string): Asker => {
+      const principal = signedIn(`local:${name}`);
       const { secret } = server.shared.secrets.open({ principal, how: 'password', visitor: 'program' });
       return Asker.of(base, { cookie: `${cookieName(server.port)}=${secret}`, origin: base });
     };
@@ -133,6 +135,7 @@ export function startMaskedTeam(stored: NoticeFacts, options: TeamOptions = {}):
       connect,
       backups: join(state.dir, 'backups'),
       as,
+      onlooker: (who) => as(`other-${who}`),
       page() {
         const principal = signedIn('local:admin');
         const { secret, key } = server.shared.secrets.open({

@@ -1,8 +1,6 @@
 // @module-tag ci
-import { once } from 'node:events';
 import {
   type AuditPage,
-  type Change,
   type ChildrenPage,
   type Fault,
   type JobView,
@@ -11,20 +9,28 @@ import {
   RECIPE_KINDS,
   type RecipeView,
   type RecognisedApplications,
-  type ServerMessage,
   type Since,
   type TicketResult,
   type UploadResult,
 } from '@vivarium/contract';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { WebSocket } from 'ws';
 import { until } from '../../../../../../e2e/harness/until.ts';
 import { writeBackup } from '../../../../../../packages/backups/test/written-backup.ts';
-import { roleGrants } from '../../../../src/auth/access/roles.ts';
 import type { Asker } from '../../../asker.ts';
 import { MARKER, MASKS, MarkedTree, RECIPES, SECRET } from './marked-tree.ts';
 import { type MaskedTeam, PATIENTLY, startMaskedTeam, type Who } from './masked-team.ts';
+import {
+  ACL_WITH_HASHES,
+  LOGIN,
+  moveSecret,
+  plantSecrets,
+  SECRET_PATHS,
+  secretsIn,
+  VISIBLE,
+} from './planted-secrets.ts';
+import { uncoveredRoutes } from './route-coverage.ts';
 import type { Schema } from './route-requests.ts';
+import { Page } from './stream-page.ts';
 import { ALL_ROUTES, Sweep } from './sweep.ts';
 
 const UNPRIVILEGED = ['viewer', 'editor'] as const;
@@ -33,48 +39,11 @@ const guard = { reviewed: true };
 
 let team: MaskedTeam;
 let tree: MarkedTree;
+let move: string;
 /** A past moment with only the recipes, which is small enough for the outline to name them, and one with everything. */
 const moments: string[] = [];
 /** Answers, jobs and pages from before the masks were set. */
 let before: { routes: string[]; applications: string[]; jobs: JobView[]; pages: Page[]; since: Since };
-
-/** A page that shows everything that the stream offers. */
-class Page {
-  readonly messages: ServerMessage[] = [];
-
-  static async open(who: Who, since?: Since): Promise<Page> {
-    const asker = team.as(who);
-    const page = new Page();
-    const socket = new WebSocket(`${asker.base.replace('http', 'ws')}/api/stream`, {
-      headers: asker.headers,
-    });
-    socket.on('message', (data) => page.messages.push(JSON.parse(String(data))));
-    await once(socket, 'open');
-    const { ticket } = (await asker.post('/api/ticket', {})).json<TicketResult>();
-    const recipes = RECIPES.map((path) => ({ path, as: null }));
-    const look = {
-      type: 'look',
-      open: ['/', ...RECIPES],
-      focus: SECRET,
-      inView: { lists: [], stats: [], values: [SECRET] },
-      recipes,
-      outline: true,
-    };
-    socket.send(JSON.stringify({ type: 'hello', ticket, since }));
-    socket.send(JSON.stringify(look));
-    return page;
-  }
-
-  get changes(): Change[] {
-    return this.messages.flatMap((message) => (message.type === 'batch' ? message.changes : []));
-  }
-
-  /** Returns the kinds of changes that contain the marker. */
-  get marked(): string[] {
-    const marked = this.changes.filter((change) => tree.traceIn(JSON.stringify(change)) !== null);
-    return [...new Set(marked.map(({ kind }) => kind))].sort();
-  }
-}
 
 const hasField = (name: string) =>
   ALL_ROUTES.filter(([, { query, body }]) => ((query ?? body) as Schema | undefined)?.properties?.[name]);
@@ -89,25 +58,35 @@ const markedKinds = async () =>
 const rewrite = () => team.zk.setData(SECRET, MARKER);
 
 beforeAll(async () => {
-  team = await startMaskedTeam({ what: 'roleTaken', path: '/svc/election', name: MARKER, how: null });
+  team = await startMaskedTeam(
+    { what: 'roleTaken', path: '/svc/election', name: MARKER, how: null },
+    { login: LOGIN },
+  );
   tree = new MarkedTree(team.zk);
   await tree.plantRecipes();
   moments.push(await team.now());
   await tree.plantApplications();
+  await plantSecrets(tree);
   moments.push(await team.now());
+  move = await moveSecret(team);
 
   // A request is answered from the previous update if the next one is slow.
   await until('the applications are read', async () => (await markedKinds()).length >= MARKED_KINDS.length);
 
   // Read everything once without masks. That fills the caches, and shows that the requests reach the marker.
-  const sweep = new Sweep(team, tree, 'viewer', moments);
+  const sweep = new Sweep(team, tree, 'viewer', moments, { paths: SECRET_PATHS });
   for (const [key, route] of hasField('at')) if (route.right === 'view') await sweep.route(key, route);
-  const pages = await Promise.all(UNPRIVILEGED.map((who) => Page.open(who)));
+  const pages = await Promise.all(UNPRIVILEGED.map((who) => Page.open(team.as(who))));
   await vi.waitFor(async () => {
     await rewrite();
     // On a slow machine, Health has had the time for a finding that quotes the marker too.
-    for (const { marked } of pages)
-      expect(marked.filter((kind) => kind !== 'health')).toEqual(['notices', 'outline', 'recipe', 'znode']);
+    for (const page of pages)
+      expect(page.marked(tree).filter((kind) => kind !== 'health')).toEqual([
+        'notices',
+        'outline',
+        'recipe',
+        'znode',
+      ]);
   }, PATIENTLY);
   const editor = team.as('editor');
   const search = { under: '/vault', query: 'sek', in: ['data'], as: 'text', matchCase: true };
@@ -154,7 +133,11 @@ describe('a marker in masked znodes', () => {
   });
 
   it('is in no message of an open, a new or a resumed stream', async () => {
-    const pages = [await Page.open('viewer'), await Page.open('editor', before.since), ...before.pages];
+    const pages = [
+      await Page.open(team.as('viewer')),
+      await Page.open(team.as('editor'), before.since),
+      ...before.pages,
+    ];
     const kinds = ['notices', 'outline', 'recipe', 'znode'];
     await vi.waitFor(async () => {
       await rewrite();
@@ -218,41 +201,37 @@ describe('a marker in masked znodes', () => {
     );
   });
 
-  it('is in no answer of any route to the viewer', () => expectNoLeak('viewer'));
-
-  // The editor sends over 60,000 requests, so the rate limit alone makes this take several minutes.
-  it('is in no answer of any route to the editor', { tags: ['release'], timeout: 1_800_000 }, () =>
-    expectNoLeak('editor'),
+  it.each(Object.keys(VISIBLE) as Who[])(
+    'and other secrets are in the answers of all routes to the %s only as far as the role allows',
+    { timeout: 900_000 },
+    (who) => expectOnlyVisible(who, who !== 'viewer'),
   );
 
-  async function expectNoLeak(who: (typeof UNPRIVILEGED)[number]): Promise<void> {
-    const sweep = new Sweep(team, tree, who, moments);
-    await sweep.run();
-    const leaks = sweep.answers.flatMap(({ route, fields, text }) => {
-      const trace = tree.traceIn(text);
-      return trace === null ? [] : [[route, `${JSON.stringify(fields)}: ${trace}`] as const];
-    });
-    expect(Object.fromEntries(leaks)).toEqual({});
+  // The editor sends over 60,000 requests.
+  it('is in no answer to any request of the editor', { tags: ['release'], timeout: 1_800_000 }, () =>
+    expectOnlyVisible('editor', false),
+  );
 
-    const isAnswered = (key: string, isReal: (status: number) => boolean): boolean =>
-      sweep.answers.some(({ route, status }) => route === key && isReal(status));
-    const routes = ALL_ROUTES.filter(([, { websocket }]) => !websocket);
-    const unanswered = routes.filter(
-      ([key]) => !isAnswered(key, (status) => [200, 403, 404, 409].includes(status)),
+  async function expectOnlyVisible(who: Who, isBrief: boolean): Promise<void> {
+    const page = await Page.open(team.onlooker(who));
+    const options = { paths: SECRET_PATHS, ids: [move], acl: ACL_WITH_HASHES, isBrief };
+    const sweep = new Sweep(team, tree, who, moments, options);
+    await sweep.run();
+    expect(page.changes.length).toBeGreaterThan(0);
+    sweep.answers.push({
+      route: 'GET /api/stream',
+      fields: {},
+      status: 200,
+      text: JSON.stringify(page.messages),
+    });
+    const found = sweep.answers.flatMap(({ route, fields, text }) =>
+      secretsIn(tree, text).map(([kind, around]) => ({ kind, route, fields, around })),
     );
-    expect(unanswered.map(([key]) => key)).toEqual([]);
-    const reads = routes.filter(
-      ([key, { right }]) => key.startsWith('GET') && right !== 'open' && roleGrants(who, right),
-    );
-    const empty = reads.flatMap(([key]) => (isAnswered(key, (status) => status === 200) ? [] : key));
-    // A busy machine can leave the record of a pause. No files are open, and a viewer has nothing to undo.
-    expect(empty.filter((key) => key !== 'GET /api/ensemble/failover')).toEqual([
-      'GET /api/files',
-      'GET /api/files/copy',
-      'GET /api/files/report',
-      'GET /api/files/repair-plan',
-      ...(who === 'viewer' ? ['GET /api/undo'] : []),
-    ]);
+    const leaks = found.filter(({ kind }) => !VISIBLE[who].includes(kind));
+    expect(Object.fromEntries(leaks.map((leak) => [`${leak.kind} in ${leak.route}`, leak]))).toEqual({});
+    // This proves that the requests reach each secret.
+    expect([...new Set(found.map(({ kind }) => kind))].sort()).toEqual(VISIBLE[who]);
+    expect(uncoveredRoutes(who, sweep.answers)).toEqual([]);
     for (const { messages } of before.pages) expect(tree.traceIn(JSON.stringify(messages))).toBeNull();
   }
 
@@ -331,7 +310,7 @@ describe('a guess of a masked value', () => {
     const [admin, editor] = [team.as('admin'), team.as('editor')];
     const query = 'rotated-password';
     await team.zk.create('/rotated', query);
-    const open = await Page.open('editor');
+    const open = await Page.open(team.as('editor'));
     const reset = await until('the stream begins', () => open.messages.find((each) => each.type === 'reset'));
     const search = await admin.run('/api/bulk/search', {
       under: '/rotated',
@@ -343,8 +322,8 @@ describe('a guess of a masked value', () => {
     const plan = await admin.run('/api/bulk/replace-plan', { search: search.id, replacement: 'x' });
     const job = await admin.run('/api/bulk/replace', { plan: plan.id, guard });
     expect([job.query, (await editor.job(job.id)).query]).toEqual([query, null]);
-    const resumed = await Page.open('editor', { stream: reset.stream, seq: reset.seq });
-    for (const page of [open, resumed, await Page.open('editor')]) {
+    const resumed = await Page.open(team.as('editor'), { stream: reset.stream, seq: reset.seq });
+    for (const page of [open, resumed, await Page.open(team.as('editor'))]) {
       await until('the job is on the stream', () => JSON.stringify(page.messages).includes(job.id));
       expect(JSON.stringify(page.messages)).not.toContain(`"query":"${query}"`);
     }

@@ -38,6 +38,13 @@ export function requestsFor(
   return all;
 }
 
+/** Returns at most `limit` items in their order. The golden ratio spreads them without following a period of the list. */
+export function spread<T>(items: readonly T[], limit: number): T[] {
+  const rankOf = (index: number): number => (index * 0.618_033_988_75) % 1;
+  const chosen = new Set([...items.keys()].sort((a, b) => rankOf(a) - rankOf(b)).slice(0, limit));
+  return items.filter((_, index) => chosen.has(index));
+}
+
 function valuesOf(name: string, schema: Schema, samples: Samples): readonly unknown[] {
   if ('const' in schema) return [schema.const];
   if (schema.anyOf !== undefined) return schema.anyOf.flatMap((each) => valuesOf(name, each, samples));

@@ -1,4 +1,5 @@
 import {
+  type AclView,
   type JobView,
   type RecognisedApplications,
   ROUTES,
@@ -14,7 +15,7 @@ import { SHELL_LINES } from '../../../http/routes/shell-lines.ts';
 import type { Sent } from '../../../send.ts';
 import { type MarkedTree, RECIPES, SECRET } from './marked-tree.ts';
 import type { MaskedTeam, Who } from './masked-team.ts';
-import { type Fields, requestsFor, type Samples, type Schema } from './route-requests.ts';
+import { type Fields, requestsFor, type Samples, type Schema, spread } from './route-requests.ts';
 
 export const ALL_ROUTES = Object.values(ROUTES).flatMap((table) => Object.entries<Route>(table));
 const PATHS = ['/', SECRET, ...RECIPES];
@@ -37,7 +38,23 @@ const LEARNED: Readonly<Record<string, string>> = {
   digest: 'digest',
 };
 
-type SweptTeam = Pick<MaskedTeam, 'as' | 'zk' | 'now'>;
+/** A session's rate limit allows a burst of 400 writes, and a request of a sweep can need several more. */
+const REQUESTS_PER_SESSION = 100;
+/** Requests per route in a brief sweep: with only the required fields, and with an optional one. */
+const BRIEF = { GET: { bare: 100, optional: 100 }, POST: { bare: 60, optional: 15 } };
+
+type SweptTeam = Pick<MaskedTeam, 'as' | 'zk' | 'now' | 'connect'>;
+
+export interface SweepOptions {
+  /** Further paths to read. */
+  readonly paths?: readonly string[];
+  /** The ids of jobs and undo records that other people have made. */
+  readonly ids?: readonly string[];
+  /** The ACL of the znodes at which writes are aimed. */
+  readonly acl?: readonly AclView[];
+  /** Sends only some of the combinations of fields to each route. */
+  readonly isBrief?: boolean;
+}
 
 export interface Answer extends Pick<Sent, 'status' | 'text'> {
   readonly route: string;
@@ -53,18 +70,19 @@ export class Sweep {
   readonly #moments: readonly string[];
   readonly #paths: readonly string[];
   readonly #learned: Record<string, string[]>;
+  readonly #options: SweepOptions;
   #victims = 0;
 
-  /** @param known further paths to read, and the ids of jobs and undo records that other people have made */
   constructor(
     team: SweptTeam,
     tree: MarkedTree,
     who: Who,
     moments: readonly string[],
-    known: { readonly paths?: readonly string[]; readonly ids?: readonly string[] } = {},
+    options: SweepOptions = {},
   ) {
-    this.#paths = [...PATHS, ...(known.paths ?? [])];
-    this.#learned = known.ids === undefined ? {} : { id: [...known.ids] };
+    this.#options = options;
+    this.#paths = [...PATHS, ...(options.paths ?? [])];
+    this.#learned = options.ids === undefined ? {} : { id: [...options.ids] };
     this.#team = team;
     this.#tree = tree;
     this.#who = who;
@@ -96,13 +114,17 @@ export class Sweep {
   }
 
   async route(key: string, route: Route): Promise<void> {
-    const asker = this.#team.as(this.#who);
+    let asker = this.#team.as(this.#who);
     const isAllowed = route.right === 'open' || roleGrants(this.#who, route.right);
     const schema = (route.query ?? route.body) as Schema | undefined;
-    const requests = requestsFor(schema, isAllowed ? await this.#samples(key, route) : {}, ['at']);
+    const all = requestsFor(schema, isAllowed ? await this.#samples(key, route) : {}, ['at']);
+    // The mode `locked` would refuse all later writes, and `review` some of them.
+    const harmless = all.filter(({ action, mode }) => action !== 'mode' || mode === 'open');
+    const requests = this.#options.isBrief ? someOf(key, schema, harmless) : harmless;
     const done = new Set<string>();
     // `send` uploads the same file whatever the fields, and each upload multiplies the later requests.
     for (const request of isAllowed && route.takes === undefined ? requests : requests.slice(0, 1)) {
+      if ((done.size + 1) % REQUESTS_PER_SESSION === 0) asker = this.#team.as(this.#who);
       const fields = await this.#completed(asker, route, schema, request);
       if (done.has(JSON.stringify(fields))) continue;
       done.add(JSON.stringify(fields));
@@ -111,17 +133,19 @@ export class Sweep {
         return !answer.text.includes('"code":"SLOW_DOWN"') && answer;
       });
       this.answers.push({ route: key, fields, status: sent.status, text: sent.text });
-      if (key.startsWith('POST') && sent.status === 200) await this.#learn(asker, sent);
+      if (key.startsWith('POST') && sent.status === 200) await this.#learn(asker, sent, fields);
       else if (key === 'GET /api/sessions') await this.#learn(asker, sent);
     }
   }
 
   async #samples(key: string, { right, body }: Route): Promise<Samples> {
+    const { connect } = this.#team;
     const samples = {
       ...this.#learned,
       path: key.startsWith('GET') ? this.#paths : ['/', SECRET],
       paths: [this.#paths],
       overrides: [this.#learned.upload?.slice(-1) ?? []],
+      search: spread(this.#learned.search ?? [], 5),
       under: ['/'],
       parent: ['/', SECRET],
       otherPath: ['/open', SECRET],
@@ -136,7 +160,16 @@ export class Sweep {
       guard: [GUARD],
       acl: [[{ scheme: 'world', id: 'anyone', perms: 31 }]],
       target: [`/copy-${this.#who}`, '/vault'],
+      // The dashboard must contact no other servers, and the ensemble keeps its members.
+      hosts: [connect],
+      servers: [connect],
+      ports: [[Number(connect.split(':').at(-1))]],
+      joining: [[]],
+      leaving: [[]],
     };
+    if (key === 'POST /api/ensemble/control') return { ...samples, member: [99] };
+    // The real aliases are those of the sessions that the sweep needs.
+    if (key === 'POST /api/sessions/close') return { ...samples, alias: [] };
     if (key.includes(' /api/applications/')) {
       const listed = await this.#team.as(this.#who).get('/api/applications');
       return { ...samples, id: listed.json<RecognisedApplications>().applications.map(({ id }) => id) };
@@ -146,10 +179,17 @@ export class Sweep {
     if (isRead || key.startsWith('GET')) return samples;
     // Aim writes at a znode of their own, so that the others keep the marker.
     const victim = `/vault/${this.#who}-${this.#victims++}`;
-    await this.#tree.plant(victim);
+    await this.#tree.plant(victim, undefined, false, this.#options.acl);
     const { stat } = await this.#team.zk.getData(victim);
     const at = (body as Schema | undefined)?.required?.includes('at') ? [await this.#team.now()] : [];
-    const lines = LINES.map((line) => line.replace('/seen', /^(get|ls|stat)/.test(line) ? SECRET : victim));
+    const lines = [
+      ...(this.#options.paths ?? []).flatMap((path) => [`get -s ${path}`, `getAcl ${path}`]),
+      ...LINES.map((line) =>
+        line
+          .replace('/seen', /^(get|ls|stat)/.test(line) ? SECRET : victim)
+          .replace(/^connect .*/, `connect ${connect}`),
+      ),
+    ];
     // Try a wrong version first, because the answer to a conflict contains the znode.
     const versions = { version: [7, 0], aversion: [7, 0], czxid: ['0x1', hex64(stat.czxid)] };
     const edits = [[{ path: victim, data: '', czxid: hex64(stat.czxid), version: 0 }]];
@@ -177,12 +217,14 @@ export class Sweep {
     return schema?.properties?.guard === undefined ? fields : { ...fields, ...shell, guard };
   }
 
-  async #learn(asker: Asker, sent: Sent): Promise<void> {
+  async #learn(asker: Asker, sent: Sent, { as, at }: Fields = {}): Promise<void> {
     const answer = sent.json<{ job?: JobView | string | null; session?: string; lines?: unknown }>();
     if (answer.lines !== undefined && answer.session !== undefined) this.#learned.shell = [answer.session];
     const id = typeof answer.job === 'string' ? answer.job : answer.job?.id;
     const job = id === undefined ? null : await asker.until(id);
     if (job?.kind === 'importPlan' && job.target === '/vault') this.#keep(job.kind, job.id);
+    // Only a search for a text in the present tree can be the start of a replace.
+    if (job?.kind === 'search' && as === 'text' && at === undefined) this.#keep('search', job.id);
     if (job?.kind.endsWith('Plan')) this.#keep('plan', job.id);
     JSON.stringify(job ?? answer, (field, value) => {
       const name = LEARNED[field];
@@ -194,6 +236,15 @@ export class Sweep {
   #keep(name: string, value: string): void {
     this.#learned[name] = [...new Set([...(this.#learned[name] ?? []), value])];
   }
+}
+
+function someOf(key: string, schema: Schema | undefined, requests: readonly Fields[]): Fields[] {
+  const required = ['at', ...(schema?.anyOf ?? [schema]).flatMap((each) => each?.required ?? [])];
+  const { bare = [], optional = [] } = Object.groupBy(requests, (request) =>
+    Object.keys(request).every((name) => required.includes(name)) ? 'bare' : 'optional',
+  );
+  const limits = key.startsWith('GET') ? BRIEF.GET : BRIEF.POST;
+  return [...spread(bare, limits.bare), ...spread(optional, limits.optional)];
 }
 
 function send(asker: Asker, key: string, { takes }: Route, fields: Fields): Promise<Sent> {
