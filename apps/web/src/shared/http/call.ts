@@ -2,13 +2,15 @@ import type { UseMutationOptions } from '@tanstack/react-query';
 import {
   answersTo,
   CONFIRMATIONS,
+  type Fault,
+  type LocalText,
   type RouteBody,
   type RoutePath,
   type RouteResponse,
   type WriteGuard,
 } from '@vivarium/contract';
 import { getAddress, postAddress, type QueryArguments } from './address.ts';
-import { askToConfirm, confirmationPrompt } from './confirmation-prompt.ts';
+import { createStore } from '../store.ts';
 import { ApiFault, callFault, faultOf, responseError } from './fault.ts';
 import { keyHeaders } from './key.ts';
 
@@ -75,6 +77,11 @@ export async function getText<Path extends RoutePath<'GET'>>(
   return (await send(getAddress(path, ...query), { method: 'GET' })).text().catch(throwUnreachable);
 }
 
+export type ConfirmationPrompt = { fault: Fault; title: LocalText; answer: (isConfirmed: boolean) => void };
+
+/** The refused write that is waiting for the user's confirmation, if any. */
+export const confirmationPrompt = createStore<ConfirmationPrompt | null>(null);
+
 /**
  * Sends a POST request, for changes and for queries that are too long for a URL. If the server holds back a write until
  * it is confirmed, asks the user and sends it again. Rejects with `ApiFault`.
@@ -100,7 +107,9 @@ export async function post<Path extends PostPath>(
       const title = first && CONFIRMATIONS[first.code].dialog;
       // A second write fails instead of replacing the question that the user is reading.
       if (!first || !title || confirmationPrompt.get() !== null) throw error;
-      if (!(await askToConfirm(fault, title))) throw new ApiFault(callFault('WRITE_CANCELED'));
+      const isConfirmed = await new Promise((answer) => confirmationPrompt.set({ fault, title, answer }));
+      confirmationPrompt.set(null);
+      if (!isConfirmed) throw new ApiFault(callFault('WRITE_CANCELED'));
       sent = { ...sent, guard: { ...sent.guard, ...answersTo([first]) } };
     }
   }

@@ -52,8 +52,8 @@ export function ImpactNote({ check: { effects, isPending, hasFailed } }: ImpactN
   const t = useImpactTexts();
   const local = useLocalText();
   const others = effects.slice(EFFECTS_MAX);
-  const roots = others.flatMap(({ name, below }) =>
-    below === null ? [] : `${local(name)} (${escapeInvisible(below)})`,
+  const roots = others.flatMap(({ meaning, below }) =>
+    below === null ? [] : `${local(meaning.name)} (${escapeInvisible(below)})`,
   );
   if (effects.length === 0 && !isPending && !hasFailed) return null;
   return (
@@ -64,7 +64,7 @@ export function ImpactNote({ check: { effects, isPending, hasFailed } }: ImpactN
         </Callout>
       ) : null}
       {effects.slice(0, EFFECTS_MAX).map((each) => (
-        <EffectNote key={JSON.stringify(each)} of={each} />
+        <EffectNote key={JSON.stringify(each)} {...each} />
       ))}
       {others.length === 0 ? null : <p>{t('more', { n: others.length, names: roots.join(', ') })}</p>}
       {isPending ? <p className="soft">{t('pending')}</p> : null}
@@ -72,11 +72,8 @@ export function ImpactNote({ check: { effects, isPending, hasFailed } }: ImpactN
   );
 }
 
-function EffectNote({
-  of: { text, name, effect, isDelete, isLeftover, command, below },
-}: {
-  readonly of: ApplicationImpact;
-}) {
+function EffectNote({ meaning, effect, isDelete, below }: ApplicationImpact) {
+  const { text, name, command, ifDeleted } = meaning;
   const t = useImpactTexts();
   const local = useLocalText();
   const isHarmful = effect.risk === 'harmful';
@@ -86,9 +83,9 @@ function EffectNote({
     <div className="field" data-risk={effect.risk}>
       <Callout tone={isHarmful ? 'caution' : 'plain'} title={title}>
         {t(isDelete ? 'ifDeleted' : 'ifChanged', { effect: local(effect.text) })}
-        {effect.risk === 'safe' && isLeftover ? ` ${t('safe')}` : null}
+        {effect.risk === 'safe' && ifDeleted.risk === 'safe' ? ` ${t('safe')}` : null}
       </Callout>
-      {command === null ? null : (
+      {command === null || !isDelete ? null : (
         <>
           <p>{t('command', { name: local(name) })}</p>
           <Copyable text={command} />

@@ -1,23 +1,13 @@
 import { type UseQueryResult, useQueries } from '@tanstack/react-query';
-import {
-  type Confirmation,
-  changeEffects,
-  type ProposedChange,
-  type ZnodeImpact,
-  type ZnodeMeaning,
-  type ZnodeMeanings,
-} from '@vivarium/contract';
+import { type Confirmation, changeEffects, type ProposedChange, type ZnodeImpact } from '@vivarium/contract';
 import { meaningQuery } from '../api/application-page.ts';
 
 /** What an application would do after a change. */
-export interface ApplicationImpact extends Pick<ZnodeMeaning, 'text' | 'command' | 'name'> {
-  readonly effect: ZnodeMeaning['ifDeleted'];
+export type ApplicationImpact = ReturnType<typeof changeEffects>[number] & {
   readonly isDelete: boolean;
-  /** Whether the application no longer uses the znode. */
-  readonly isLeftover: boolean;
   /** The application's root, if it lies below the changed znode. */
   readonly below: string | null;
-}
+};
 
 export interface ImpactCheck {
   /** Worst first. */
@@ -31,18 +21,6 @@ export interface ImpactCheck {
 export const ASSUMED_HARM: readonly Confirmation[] = [{ code: 'HARMS_APPLICATION', names: [] }];
 
 const RISKS = ['harmful', 'rebuilt', 'safe'];
-
-function effectsOf(meanings: ZnodeMeanings, change: ProposedChange): ApplicationImpact[] {
-  return changeEffects(meanings, change).map(({ meaning, effect }) => ({
-    text: meaning.text,
-    name: meaning.name,
-    effect,
-    isDelete: change === 'delete',
-    isLeftover: meaning.ifDeleted.risk === 'safe',
-    command: change === 'delete' ? meaning.command : null,
-    below: meaning === meanings.own ? null : meaning.root,
-  }));
-}
 
 /** Asks the server what the applications would do after a change of `paths`. */
 export function useImpactCheck(paths: readonly string[], change: ProposedChange): ImpactCheck {
@@ -69,8 +47,15 @@ export function checkOf(
   change: ProposedChange,
   { isPending = false, hasFailed = false } = {},
 ): ImpactCheck {
-  const all = meanings.flatMap((each) => effectsOf(each, change));
-  const effects = [...new Map(all.map((each) => [JSON.stringify(each), each])).values()].sort(
+  const isDelete = change === 'delete';
+  const distinct = new Map<string, ApplicationImpact>();
+  for (const each of meanings)
+    for (const { meaning, effect } of changeEffects(each, change)) {
+      const below = meaning === each.own ? null : meaning.root;
+      const key = JSON.stringify([meaning.text, effect, below, isDelete && meaning.command]);
+      distinct.set(key, { meaning, effect, isDelete, below });
+    }
+  const effects = [...distinct.values()].sort(
     (a, b) => RISKS.indexOf(a.effect.risk) - RISKS.indexOf(b.effect.risk),
   );
   const confirmations = hasFailed ? ASSUMED_HARM : meanings.flatMap((each) => each.confirmations[change]);

@@ -1,8 +1,7 @@
 import type { NodeView, SetResult } from '@vivarium/contract';
 import { afterEach, describe, expect, expectTypeOf, it, vi } from 'vitest';
 import { getAddress, postAddress } from '../../../src/shared/http/address.ts';
-import { get, post } from '../../../src/shared/http/call.ts';
-import { confirmationPrompt } from '../../../src/shared/http/confirmation-prompt.ts';
+import { confirmationPrompt, get, post } from '../../../src/shared/http/call.ts';
 import { faultOf } from '../../../src/shared/http/fault.ts';
 
 afterEach(() => vi.unstubAllGlobals());
@@ -55,6 +54,23 @@ describe('the API client', () => {
       const sent = fetch.mock.calls.map(([, { body }]) => JSON.parse(String(body)).guard);
       expect(sent).toEqual(isConfirmed ? [guard, { ...guard, ...confirmation }] : [guard]);
     });
+  });
+
+  it('does not let the answer for one write confirm a concurrent one', async () => {
+    const refusal = (names: string[]) =>
+      Response.json(
+        { code: 'LIMIT_UNKNOWN', meaning: '', next: '', confirmations: [{ code: 'LIMIT_UNKNOWN', names }] },
+        { status: 428 },
+      );
+    const fetch = stubFetch()
+      .mockResolvedValueOnce(refusal(['zk1']))
+      .mockResolvedValueOnce(refusal(['zk2']));
+    const [first, second] = [1, 2].map(() => post('/api/tree/set', SET).catch(faultOf));
+    expect(await second).toMatchObject({ code: 'LIMIT_UNKNOWN' });
+    confirmationPrompt.get()?.answer(true);
+    expect(await first).toMatchObject({ ok: true });
+    const sent = fetch.mock.calls.map(([, { body }]) => JSON.parse(String(body)).guard);
+    expect(sent).toEqual([undefined, undefined, { uncheckedMembers: ['zk1'] }]);
   });
 
   it.each(['', '{"children":["a"', '<html>'])('rejects the incomplete answer %j', async (body) => {
