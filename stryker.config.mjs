@@ -3,7 +3,7 @@
 /** The code of each area, and its nearest tests. They must import it by path, because packages are loaded as built. */
 const AREAS = {
   saving: {
-    mutate: ['apps/server/src/writes/znodes/znode-writer.ts'],
+    mutate: ['apps/server/src/writes/execution/znode-writer.ts'],
     testFiles: ['apps/server/test/writes/znodes/*.test.ts'],
   },
   drafts: {

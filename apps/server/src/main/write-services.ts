@@ -14,7 +14,7 @@ import { UnfinishedMark } from '../writes/acl/unfinished-mark.ts';
 import { Approvals } from '../writes/approval/approvals.ts';
 import { JobChecks } from '../writes/approval/job-checks.ts';
 import { effectOf } from '../writes/approval/job-effect.ts';
-import { requestedChangeOf } from '../writes/approval/requested-change.ts';
+import { ZnodeWriter } from '../writes/execution/znode-writer.ts';
 import { GuardedCanary } from '../writes/guard/guarded-canary.ts';
 import { GuardedWrites } from '../writes/guard/guarded-writes.ts';
 import { harmCheck } from '../writes/guard/harm-check.ts';
@@ -31,11 +31,10 @@ import { UploadStore } from '../writes/jobs/uploads.ts';
 import { memberActions } from '../writes/members/member-actions.ts';
 import { stepsOf } from '../writes/plans/plan-of-job.ts';
 import { permitSteps } from '../writes/plans/unmasking.ts';
+import { sessionOpener } from '../writes/shell/session-opener.ts';
 import { UndoStore } from '../writes/undo/undo-store.ts';
 import { quotaPathsIn } from '../writes/znodes/quota-paths.ts';
 import { Quotas } from '../writes/znodes/quotas.ts';
-import { sessionOpener } from '../writes/znodes/write-session.ts';
-import { ZnodeWriter } from '../writes/znodes/znode-writer.ts';
 import type { EnsembleContext } from './context.ts';
 import type { Core } from './core-services.ts';
 import type { HistoryServices } from './history-services.ts';
@@ -244,7 +243,6 @@ export async function openJobs(
     ensembleHandles,
     pastAt: past.treeAt,
     findHarm,
-    requestedChangeOf: (spec) => requestedChangeOf({ jobs, listings }, spec),
     checkPlanned: (spec, resumedId) => checkPlanned(jobContextOf(jobs), spec, resumedId),
   });
   const jobs: JobRunner = await JobRunner.open({

@@ -41,12 +41,6 @@ interface NameList {
   readonly isDescending: boolean;
 }
 
-/** A node as the page shows it (`view`), and its kind, such as container or TTL node (`made`). */
-export interface NodeWithKind {
-  readonly view: NodeView;
-  readonly made: NodeKind;
-}
-
 export interface ZnodeReaderDeps {
   /** The tree whose answers count: the ensemble itself, or a past tree. */
   readonly tree: TreeReader;
@@ -82,7 +76,7 @@ export class ZnodeReader {
   /** Returns a node for viewing. While no member answers, returns its last known state, without its ACL. */
   async node(path: string): Promise<NodeView> {
     this.#deps.observer?.watchNode(path);
-    const current = this.read(path).then(({ view }) => view);
+    const current = this.read(path);
     return this.#orLastKnown(current, async ({ replica, inSyncAtMs }) => {
       const read = orThrow(
         await maskedTree(
@@ -96,16 +90,13 @@ export class ZnodeReader {
   }
 
   /** Returns a node's current state, for editing. Never falls back to the last known state. */
-  async read(path: string): Promise<NodeWithKind> {
+  async read(path: string): Promise<NodeView> {
     // Ask for the server as soon as the data arrive: the session may move before the other reads are answered.
     const data = this.#deps.tree.data(path).then((read) => [orThrow(read), this.#deps.server?.()] as const);
     const [[read, server], list] = await Promise.all([data, this.#acl(path)]);
     const from = server && ({ readFrom: 'connection', server } as const);
     const made = await this.kindOf(path, read.stat);
-    return {
-      view: { ...contentOf(path, read, made), ...list, ...from, readAtMs: this.#deps.wallMs() },
-      made,
-    };
+    return { ...contentOf(path, read, made), ...list, ...from, readAtMs: this.#deps.wallMs() };
   }
 
   /** Repeats a search for single znodes. It does not use the replica, which may lack the change that was just reported. */

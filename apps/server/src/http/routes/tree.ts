@@ -13,11 +13,11 @@ import { statViewOf } from '../../tree/stat-view.ts';
 import type { SessionLogins } from '../../writes/acl/identity.ts';
 import { aclRisks, withHashes } from '../../writes/acl/lock-out.ts';
 import { requestedAcl } from '../../writes/acl/requested-acl.ts';
+import type { ZnodeWriter } from '../../writes/execution/znode-writer.ts';
 import { requireConfirmed } from '../../writes/guard/confirmations.ts';
 import type { GuardedWrites } from '../../writes/guard/guarded-writes.ts';
 import type { HarmCheck } from '../../writes/guard/harm-check.ts';
 import { checkNewPath } from '../../writes/znodes/write-limits.ts';
-import type { ZnodeWriter } from '../../writes/znodes/znode-writer.ts';
 import { authorOf } from './author-of.ts';
 import { implementRoutes, implementSomeRoutes, type Routes, type SomeHandlers } from './implement.ts';
 import { type ReadersDeps, readersAt } from './readers-at.ts';
@@ -104,18 +104,15 @@ export const treeRoutes = (deps: TreeRouteDeps): Routes =>
       const { body } = request;
       const author = authorOf(request, body.guard);
       const maskedPath = deps.rules().hasMask(body.path) ? body.path : undefined;
-      deps.writes.confirm(
-        body.path,
-        { maskedPath, ...(await deps.findHarm([body.path], 'save', author)) },
-        author,
-      );
+      const harm = await deps.findHarm({ save: [body.path] }, author);
+      deps.writes.confirm(body.path, { maskedPath, ...harm }, author);
       const { value: stat, ...offer } = await deps.writer.set(body, author);
       return { stat: statViewOf(stat), ...offer };
     },
     'POST /api/tree/delete': async (request) => {
       const { body } = request;
       const author = authorOf(request, body.guard);
-      deps.writes.confirm(body.path, { ...(await deps.findHarm([body.path], 'delete', author)) }, author);
+      deps.writes.confirm(body.path, await deps.findHarm({ delete: [body.path] }, author), author);
       const { undo } = await deps.writer.delete(body, author);
       return { path: body.path, ...(undo === undefined ? {} : { undo }) };
     },
@@ -125,7 +122,7 @@ export const treeRoutes = (deps: TreeRouteDeps): Routes =>
       deps.writes.permit(path, author);
       const body = { ...request.body, acl: await requestedAcl(deps, author, path, withHashes(acl)) };
       const risks = aclRisks(body.acl, deps.writes.keeperRelease, await deps.identity.identities());
-      deps.writes.confirm(path, { ...risks, ...(await deps.findHarm([path], 'acl', author)) }, author);
+      deps.writes.confirm(path, { ...risks, ...(await deps.findHarm({ acl: [path] }, author)) }, author);
       const { value: stat, undo } = await deps.writer.setAcl(body, author);
       // Offer no undo if the new ACL locks the dashboard out, because the dashboard could not change the ACL back.
       // Some releases of ClickHouse Keeper keep an open entry, so a predicted lock-out may not occur.

@@ -6,6 +6,7 @@ import { apiError } from '../../base/faults.ts';
 import { orRefusal } from '../../tree/tree-reader.ts';
 import type { SessionLogins } from '../../writes/acl/identity.ts';
 import type { JobChecks } from '../../writes/approval/job-checks.ts';
+import type { ZnodeWriter } from '../../writes/execution/znode-writer.ts';
 import type { GuardedWrites } from '../../writes/guard/guarded-writes.ts';
 import type { EnsembleHandles } from '../../writes/jobs/ensemble-handles.ts';
 import { undoScope } from '../../writes/jobs/job-paths.ts';
@@ -20,7 +21,6 @@ import { overtakenSteps } from '../../writes/undo/overtaken-steps.ts';
 import { permitUndo, permitUndoneAcls, unmaskedPaths } from '../../writes/undo/permit-undo.ts';
 import { rebaseSteps } from '../../writes/undo/rebase.ts';
 import type { Quotas } from '../../writes/znodes/quotas.ts';
-import type { ZnodeWriter } from '../../writes/znodes/znode-writer.ts';
 import { authorOf } from './author-of.ts';
 import { implementRoutes, type Routes } from './implement.ts';
 

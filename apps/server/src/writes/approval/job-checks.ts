@@ -6,7 +6,7 @@ import { requireReveal } from '../../auth/access/visibility.ts';
 import { apiError, noRight } from '../../base/faults.ts';
 import { type ChangeFacts, requireConfirmed } from '../guard/confirmations.ts';
 import type { GuardedWrites } from '../guard/guarded-writes.ts';
-import type { HarmCheck } from '../guard/harm-check.ts';
+import type { HarmCheck, TouchedPaths } from '../guard/harm-check.ts';
 import type { EnsembleHandles } from '../jobs/ensemble-handles.ts';
 import type { Job } from '../jobs/job.ts';
 import { permitMoments } from '../jobs/job-moment.ts';
@@ -16,20 +16,11 @@ import type { JobTurns } from '../jobs/job-turns.ts';
 import { hasWritten, isOvertaken, isStillNeeded } from '../plans/overtaken-import.ts';
 import { pastNodes } from '../plans/past-nodes.ts';
 import type { Approvals } from './approvals.ts';
-import type { RequestedChange } from './requested-change.ts';
 
-/** The results of reading a job's plan before it starts. */
-export interface PlanFindings {
-  /** The znodes whose values or ACLs an import or a replace overwrites. */
-  readonly saved: readonly string[];
-  readonly aclChanged: readonly string[];
-  /** The subtrees that an import or a restore deletes. */
-  readonly pruned: readonly string[];
-  /** See `ChangeFacts.unmasked`. */
-  readonly unmasked?: readonly string[] | undefined;
-  /** The members that cannot be asked now whether they accept the large writes; null if there is no such write. */
-  readonly uncheckedMembers: string[] | null;
-}
+/** The results of reading a job's request and plan before it starts. */
+export type PlanFindings = Pick<ChangeFacts, 'unmasked' | 'uncheckedMembers'> & {
+  readonly touched: TouchedPaths;
+};
 
 export interface JobChecksOptions extends MaskDeps {
   readonly writes: GuardedWrites;
@@ -40,7 +31,6 @@ export interface JobChecksOptions extends MaskDeps {
   readonly ensembleHandles: EnsembleHandles;
   readonly pastAt: (at: string) => Promise<PastTree>;
   readonly findHarm: HarmCheck;
-  readonly requestedChangeOf: (spec: JobSpec) => Promise<RequestedChange | null>;
   /** @throws if the plan would make masked values visible */
   readonly checkPlanned: (spec: JobSpec, resumedId?: string) => Promise<PlanFindings>;
 }
@@ -101,20 +91,14 @@ export class JobChecks implements JobGate {
    * @throws MASK_NEEDED, NO_RIGHT, and the errors of `requireConfirmed`
    */
   async permitWrites(spec: JobSpec, known?: ChangeFacts, resumed?: JobView): Promise<void> {
-    const { requestedChangeOf, checkPlanned, findHarm, turns, writes } = this.#options;
+    const { checkPlanned, findHarm, turns, writes } = this.#options;
     const { author, body } = spec;
     // An import that was stopped before its first write has waited as much as one in the queue.
     const isUnbegun = spec.kind === 'import' && resumed !== undefined && !hasWritten(resumed);
     if (isUnbegun && (await isOvertaken({ id: resumed.id, spec }, turns))) throw apiError('TARGET_CHANGED');
-    // The first start has checked the request, whose selection may have expired since.
-    const requested = resumed === undefined ? await requestedChangeOf(spec) : null;
-    const { saved, aclChanged, pruned, ...planned } = await checkPlanned(spec, resumed?.id);
-    const harm =
-      (requested && (await findHarm(requested.paths, requested.change, author))) ??
-      (await findHarm(saved, 'save', author)) ??
-      (await findHarm(aclChanged, 'acl', author)) ??
-      (await findHarm(pruned, 'delete', author));
-    if (harm !== undefined) writes.permit(harm.path, author);
+    const { touched, ...planned } = await checkPlanned(spec, resumed?.id);
+    const harm = await findHarm(touched, author);
+    if (harm.path !== undefined) writes.permit(harm.path, author);
     // The write that stopped the job may not be in its plan, such as that of a parent which a server has removed.
     const stoppedBy = resumed?.fault?.confirmations?.find(({ code }) => code === 'LIMIT_UNKNOWN');
     const uncheckedMembers = planned.uncheckedMembers ?? stoppedBy?.names;

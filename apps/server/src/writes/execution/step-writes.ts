@@ -5,7 +5,7 @@ import { sha256 } from '../../storage/audit/audit-log.ts';
 import { clientTree } from '../../tree/client-tree.ts';
 import { dataOrStat, orNull } from '../../tree/tree-reader.ts';
 import { isOpenAcl, isStoredAs, isWider, withoutSecrets } from '../acl/acl-rules.ts';
-import type { SessionIdentities } from '../acl/lock-out.ts';
+import { NO_LOGIN, type SessionIdentities } from '../acl/lock-out.ts';
 import { hasMark, withoutMark } from '../acl/unfinished-mark.ts';
 import { NO_STAT } from '../jobs/read-subtree.ts';
 import { type CurrentNode, isSameData } from '../plans/current-node.ts';
@@ -29,11 +29,14 @@ import { createOptions } from '../znodes/create-options.ts';
 import type { JobWrite } from './job-writes.ts';
 import type { MultiWrite } from './joined-writes.ts';
 
-// The four writes of a step. After a lost reply, each recognises its own result by the content and not by the version
-// alone. Otherwise its undo could revert the write of another client.
+// The four writes to a znode, each with its request, audit record and undo, for single edits, Shell and jobs alike. After
+// a lost reply, each recognises its result by the content, not by the version alone, or it could undo another client's.
+
+/** The result of a write. That of a create names the znode, to which the server may have added a number. */
+export type WrittenStat = Stat & { path?: string };
 
 /** @param acl the step's ACL, possibly with the temporary entry of `UnfinishedMark` */
-export function createWrite(step: CreateStep, acl: readonly AclView[]): JobWrite<Stat> {
+export function createWrite(step: Omit<CreateStep, 'op'>, acl = step.acl): JobWrite<WrittenStat> {
   const { path, kind, ttlMs } = step;
   const data = bytesOf(step.data);
   const options = createOptions(kind, ttlMs, acl);
@@ -50,13 +53,13 @@ export function createWrite(step: CreateStep, acl: readonly AclView[]): JobWrite
   return {
     intent: { op: 'create', path, expectsVersion: null, oldSha256: null, newSha256: sent },
     requestBytes: createRequestBytes(path, sentBytes, acl, ttlMs),
-    write: async (client) => (await client.create(path, data, options)).stat,
+    write: (client) => client.create(path, data, options).then((made) => ({ ...made.stat, path: made.path })),
     // The czxid may have to be read after a multi, which another ACL could forbid.
     operation: kind === 'persistent' && isOpenAcl(acl) ? operation : undefined,
     back: (lastZxid) => Object.assign(unheardCreate(path, data, lastZxid, sent), { sentBytes, aversion }),
-    undo: ({ czxid }) => ({
+    undo: ({ czxid, path: made = path }) => ({
       op: 'delete',
-      path,
+      path: made,
       version: 0,
       aversion,
       czxid: hex64(czxid),
@@ -68,7 +71,11 @@ export function createWrite(step: CreateStep, acl: readonly AclView[]): JobWrite
 }
 
 export function dataWrite(
-  { path, data: change, isAtomic }: ChangeStep,
+  {
+    path,
+    data: change,
+    isAtomic,
+  }: Pick<ChangeStep, 'path' | 'isAtomic'> & { data?: { after: string | null } },
   current: CurrentNode,
 ): JobWrite<Stat> {
   const stored = change?.after ?? null;
@@ -114,10 +121,11 @@ export interface AclTarget {
   readonly before: readonly AclView[] | null;
 }
 
+/** @param us only for `checkOutcome` */
 export function aclWrite(
   { path, czxid, aversion, before }: AclTarget,
   acl: readonly AclView[],
-  us: SessionIdentities,
+  us: SessionIdentities = NO_LOGIN,
 ): JobWrite<Stat> {
   const wanted = withoutMark(acl);
   const undoStep: UndoStep | null =

@@ -4,24 +4,26 @@ import { isWithin, movedPath } from '@vivarium/jute';
 import type { Author } from '../../base/author.ts';
 import { confirmationsOf } from './confirmations.ts';
 
-/**
- * Finds the first of `paths` whose change would harm a known application, unless the author has accepted any harm.
- * See `ChangeFacts.harmed`.
- */
+/** The existing znodes that a change touches, by the kind of change. */
+export type TouchedPaths = { readonly [Change in ProposedChange]?: readonly string[] };
+
+/** Finds the first znode whose change would harm a known application, unless the author has accepted any harm. */
 export type HarmCheck = (
-  paths: readonly string[],
-  change: ProposedChange,
+  touched: TouchedPaths,
   author: Author,
-) => Promise<{ readonly path: string; readonly harmed: string } | undefined>;
+) => Promise<{ path?: string; harmed?: string }>;
 
 export function harmCheck(
   applications: { knownInstances(): Promise<readonly ApplicationInstance[]> },
   enclosing: { readonly chroot: string; owner(): Promise<OwningApplication | null> },
 ): HarmCheck {
-  return async (paths, change, author) => {
-    if (author.guard?.harmful === true || paths.length === 0) return undefined;
+  return async (touched, author) => {
+    const changes = Object.entries(touched).flatMap(([change, paths]) =>
+      paths.map((path) => [change as ProposedChange, path] as const),
+    );
+    if (author.guard?.harmful === true || changes.length === 0) return {};
     const [instances, owner] = await Promise.all([applications.knownInstances(), enclosing.owner()]);
-    for (const path of paths) {
+    for (const [change, path] of changes) {
       const harmed = harmedBy(path, change, await meaningsOf(path, instances, { within: async () => null }));
       if (harmed !== undefined) return { path, harmed };
       if (owner === null) continue;
@@ -29,7 +31,7 @@ export function harmCheck(
       if (harmedBy(whole, change, await meaningsOf(whole, [], { within: async () => owner })))
         return { path, harmed: path };
     }
-    return undefined;
+    return {};
   };
 }
 

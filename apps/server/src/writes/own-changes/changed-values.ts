@@ -48,7 +48,7 @@ async function changedData(
   const change = CHANGE_OF[step.op];
   if (isMasked) return { change, withheld: 'masked' };
   const read = await orRefusal(() => reader.read(step.path));
-  const current = typeof read === 'string' ? null : read.view;
+  const current = typeof read === 'string' ? null : read;
   if (read === 'NOAUTH' || !(await couldRead(step, current, identity))) return { change, withheld: 'acl' };
   const after = dataAfter(step, current);
   return {

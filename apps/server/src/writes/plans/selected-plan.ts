@@ -11,7 +11,8 @@ import {
 import { isWithinAny, movedPath, parentOf } from '@vivarium/jute';
 import { nullIfSystemError } from '@vivarium/platform';
 import { apiError } from '../../base/faults.ts';
-import { countsOf } from '../jobs/job-counts.ts';
+import type { ChangeFacts } from '../guard/confirmations.ts';
+import { countOf, countsOf } from '../jobs/job-counts.ts';
 import { rootsOf } from '../jobs/job-paths.ts';
 import type { JobRunner } from '../jobs/job-runner.ts';
 import { type JobSpec, previewOf, ticksOf } from '../jobs/job-spec.ts';
@@ -37,6 +38,12 @@ export async function selectedView(
   const isChecked = (row: TickableRow): boolean => isTicked(row) && (overwrites || row.op !== 'change');
   const { counts, znodes } = await narrow(jobs, preview.id, isChecked, async () => undefined);
   return { ...preview, counts, done: znodes, total: znodes };
+}
+
+/** Returns the facts of a move's plan. One that could only leave a partial copy is refused. @throws MOVE_INCOMPLETE */
+export function wholeMove(path: string, { counts }: Pick<JobView, 'counts'>): ChangeFacts {
+  if (countOf({ counts }, 'failed') > 0) throw apiError('MOVE_INCOMPLETE');
+  return { plan: { kind: 'move', path, counts } };
 }
 
 /**

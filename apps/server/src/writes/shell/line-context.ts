@@ -4,7 +4,7 @@ import { unconfirmed } from '../../base/faults.ts';
 import { missingConfirmations } from '../guard/confirmations.ts';
 import type { GuardedWrites } from '../guard/guarded-writes.ts';
 import type { JobRunner } from '../jobs/job-runner.ts';
-import type { WriteSession } from '../znodes/write-session.ts';
+import type { ShellWriters } from './session-opener.ts';
 
 /** A version that no znode has, unless it was written two billion times. */
 export const UNREACHED_VERSION = 2 ** 31 - 1;
@@ -13,7 +13,7 @@ export const UNREACHED_VERSION = 2 ** 31 - 1;
 export interface LineContext {
   readonly writes: GuardedWrites;
   readonly jobs: JobRunner;
-  readonly session: WriteSession;
+  readonly session: ShellWriters;
   readonly author: Author;
   /** Undefined for a script, which reviews no plan and gets errors instead of questions. */
   readonly consent: ShellConsent | undefined;

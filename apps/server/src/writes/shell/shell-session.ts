@@ -21,7 +21,7 @@ import { apiError, noRight } from '../../base/faults.ts';
 import { SerialQueue } from '../../base/serial-queue.ts';
 import type { EnsembleClients } from '../../source/connection/ensemble-clients.ts';
 import type { ShellClient } from '../../source/connection/shell-client.ts';
-import type { SessionOpener, WriteSession } from '../znodes/write-session.ts';
+import type { SessionOpener, ShellWriters } from './session-opener.ts';
 
 const CONNECT_MS = 10_000;
 /** Maximum length of one command's output, in UTF-16 code units. */
@@ -50,7 +50,7 @@ export type ShellReply = Omit<ShellResult, 'session'> & { readonly outcome: Outc
 /** Web shell of one page. It has its own ZooKeeper client, so logins, watches and ephemeral nodes are not shared. */
 export class ShellSession {
   readonly owner: string;
-  readonly session: WriteSession;
+  readonly session: ShellWriters;
   /** Ids of the undo records of its writes. */
   readonly made = new Set<string>();
   readonly #shell: Shell;
@@ -99,7 +99,7 @@ export class ShellSession {
   }
 
   /** Its session if that has logins of its own and still lasts. */
-  get logins(): WriteSession | undefined {
+  get logins(): ShellWriters | undefined {
     return this.#client.hasOwnLogin && this.#shell.isAlive ? this.session : undefined;
   }
 

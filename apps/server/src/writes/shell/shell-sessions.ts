@@ -10,7 +10,7 @@ import type { EnsembleClients } from '../../source/connection/ensemble-clients.t
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
 import type { SessionAliases } from '../../storage/session-aliases.ts';
 import { hideIdInLine } from '../../tree/hide-ids.ts';
-import type { SessionOpener, WriteSession } from '../znodes/write-session.ts';
+import type { SessionOpener, ShellWriters } from './session-opener.ts';
 import { ShellSession } from './shell-session.ts';
 import { runWriting, type WritingDeps } from './writing-line.ts';
 
@@ -83,7 +83,7 @@ export class ShellSessions {
   }
 
   /** Returns the session with which the author's shell wrote the record `id`, if its undo may need that session's logins. */
-  loginsFor(id: string, author: Author): WriteSession | undefined {
+  loginsFor(id: string, author: Author): ShellWriters | undefined {
     return this.#makerOf(id, author)?.logins;
   }
 

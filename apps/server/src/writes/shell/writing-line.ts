@@ -41,8 +41,7 @@ export async function runWriting(
   permit(deps, requested);
   const { writes, jobs } = deps;
   const change = changeOf(requested);
-  const harm = change && (await deps.findHarm([pathOf(plan)], change, author));
-  if (harm !== undefined) writes.confirm(harm.path, harm, author);
+  if (change) writes.confirm(pathOf(plan), await deps.findHarm({ [change]: [pathOf(plan)] }, author), author);
   const made: LineContext['made'] = {};
   const warnings: Fault[] = [];
   const writerOf = (signal: AbortSignal): TreeWriter => {

@@ -23,12 +23,8 @@ export function createKindOf(mode: CreateOptions['mode']): CreateKind {
 export function createOptions(
   kind: CreateKind,
   ttlMs: number | null,
-  acl: readonly AclView[] | undefined,
+  acl: readonly AclView[],
 ): CreateOptions {
   if ((ttlMs !== null) !== kind.startsWith('ttl')) throw apiError('BAD_REQUEST');
-  return {
-    mode: MODES[kind],
-    ...(acl === undefined ? {} : { acl }),
-    ...(ttlMs === null ? {} : { ttlMs }),
-  };
+  return { mode: MODES[kind], acl, ...(ttlMs === null ? {} : { ttlMs }) };
 }

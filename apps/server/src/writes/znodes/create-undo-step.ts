@@ -4,19 +4,18 @@ import type { CreateBody } from '@vivarium/contract';
 import { parentOf } from '@vivarium/jute';
 import { nullIf } from '@vivarium/platform';
 import { apiError } from '../../base/faults.ts';
-import { sessionHash, type UnheardCreate, unheardCreate } from '../undo/undo-step.ts';
+import { sessionHash, type UnheardCreate } from '../undo/undo-step.ts';
 
 const COUNTER_DIGITS = 10;
 
-/** Returns the step that undoes a create which is about to be sent. @throws CONNECTIONLOSS */
-export async function undoStepForCreate(
+/** Returns what recognizes the znode of a sequential or ephemeral create whose reply is lost. @throws CONNECTIONLOSS */
+export async function createFacts(
   client: ZooKeeper,
   { path, kind }: CreateBody,
-  data: Uint8Array | null,
-): Promise<UnheardCreate> {
+): Promise<Partial<UnheardCreate>> {
   const step = kind.includes('sequential')
-    ? { ...unheardCreate(await nextSequential(client, path), data, client.lastZxid), isGuessed: true }
-    : unheardCreate(path, data, client.lastZxid);
+    ? { path: await nextSequential(client, path), isGuessed: true }
+    : {};
   if (!kind.includes('ephemeral')) return step;
   const { state } = client;
   if (!('sessionId' in state) || state.sessionId === null) throw apiError('CONNECTIONLOSS');

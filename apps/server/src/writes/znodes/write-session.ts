@@ -1,19 +1,11 @@
 import type { ZooKeeper } from '@vivarium/client';
-import { apiError } from '../../base/faults.ts';
-import type { ShellClient } from '../../source/connection/shell-client.ts';
-import { clientTree } from '../../tree/client-tree.ts';
-import type { MaskPredicate } from '../../tree/masked-tree.ts';
 import type { KindSource } from '../../tree/node-kind.ts';
 import type { ReplicaSource } from '../../tree/replica.ts';
 import type { TreeReader } from '../../tree/tree-reader.ts';
-import { ZnodeReader } from '../../tree/znode-reader.ts';
-import { identitiesOf, type SessionLogins } from '../acl/identity.ts';
-import type { GuardedWrites } from '../guard/guarded-writes.ts';
-import type { UndoStore } from '../undo/undo-store.ts';
-import { Quotas } from './quotas.ts';
-import { ZnodeWriter } from './znode-writer.ts';
+import type { SessionLogins } from '../acl/identity.ts';
+import type { Quotas } from './quotas.ts';
 
-/** The dashboard's writers on another session than its own, which has its own logins and ephemeral nodes. */
+/** Another session than the dashboard's, which has its own logins and ephemeral nodes. */
 export interface WriteSession {
   /** @throws SHELL_ENDED if the session has ended and had logins of its own */
   readonly client: () => ZooKeeper;
@@ -24,47 +16,5 @@ export interface WriteSession {
   readonly replica: ReplicaSource;
   readonly kindOf: KindSource;
   readonly identity: Pick<SessionLogins, 'identities'>;
-  readonly writer: ZnodeWriter;
   readonly quotas: Quotas;
-}
-
-export type SessionOpener = (client: ShellClient) => WriteSession;
-
-interface SessionOpenerOptions {
-  /** Returns the dashboard's own client. */
-  readonly usual: () => ZooKeeper;
-  readonly writes: GuardedWrites;
-  readonly undo: UndoStore;
-  readonly replica: ReplicaSource;
-  readonly isMasked: MaskPredicate;
-  readonly chroot: string;
-  readonly wallMs: () => number;
-}
-
-export function sessionOpener(options: SessionOpenerOptions): SessionOpener {
-  const { usual, writes, undo, replica, isMasked, chroot, wallMs } = options;
-  return (own) => {
-    const client = (): ZooKeeper => {
-      if (!['closed', 'expired', 'auth-failed'].includes(own.state.name)) return own;
-      // A job can outlast the session. With other logins, it would have other permissions and another `auth` ACL.
-      if (own.hasOwnLogin) throw apiError('SHELL_ENDED');
-      return usual();
-    };
-    const tree = clientTree(client);
-    const reader = new ZnodeReader({ tree, replica, wallMs });
-    return {
-      client,
-      hasOwnLogin: () => own.hasOwnLogin,
-      chroot,
-      tree,
-      // The replica shows what the dashboard's login may read.
-      replica: () => null,
-      kindOf: reader.kindOf,
-      identity: {
-        identities: async () => ({ identities: await identitiesOf(client()), digestIds: own.digestIds }),
-      },
-      writer: new ZnodeWriter({ client, reader, shown: reader.masked(isMasked), writes, undo }),
-      quotas: new Quotas(client, writes, undo, chroot !== ''),
-    };
-  };
 }

@@ -10,6 +10,7 @@ import type { Sent } from '../../send.ts';
 import { beforeNth, type OnRequest } from '../../slow-link.ts';
 
 let page: TestDashboard;
+let readers: ZnodeReader[];
 let asker: Asker;
 let other: ZooKeeper;
 let onRequest: OnRequest | undefined;
@@ -53,7 +54,9 @@ async function stored() {
 }
 
 beforeAll(async () => {
+  const masked = vi.spyOn(ZnodeReader.prototype, 'masked');
   page = await startTestDashboard({ onRequest: async (request) => onRequest?.(request) });
+  readers = [...masked.mock.contexts] as ZnodeReader[];
   asker = await Asker.enter(page);
   other = new ZooKeeper(page.member);
   await other.connect();
@@ -179,10 +182,7 @@ describe('the undo of a delete from the page', () => {
     const seen = await read();
     // Only a replica knows a znode's kind, and a standalone server feeds none.
     const made = { kind: 'ttl', ttlMs: 60_000, isKnown: true, owner: 0n } as const;
-    const { read: readNode } = ZnodeReader.prototype;
-    vi.spyOn(ZnodeReader.prototype, 'read').mockImplementation(async function (this: ZnodeReader, at) {
-      return { ...(await readNode.call(this, at)), made };
-    });
+    for (const reader of readers) vi.spyOn(reader, 'kindOf').mockResolvedValue(made);
     const sent = vi.spyOn(ZooKeeper.prototype, 'create');
     await undo(await remove(seen));
     expect(sent).toHaveBeenCalledWith(path, null, { mode: 'persistentWithTTL', ttlMs: 60_000, acl: OLD_ACL });

@@ -1,4 +1,4 @@
-import type { ConfirmationPrompt } from '../http/call.ts';
+import type { ConfirmationPrompt } from '../http/fault.ts';
 import { useFaultText, useLanguage } from '../i18n/language.ts';
 import { IntentButton } from '../ui/controls/intent-button.tsx';
 import { Dialog, DialogActions } from '../ui/overlays/dialog.tsx';

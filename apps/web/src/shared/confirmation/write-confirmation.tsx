@@ -1,4 +1,4 @@
-import { confirmationPrompt } from '../http/call.ts';
+import { confirmationPrompt } from '../http/fault.ts';
 import { useStore } from '../store.ts';
 import { LazyBoundary } from '../ui/loading/lazy-boundary.tsx';
 import { lazyComponent } from '../ui/loading/lazy-component.tsx';

@@ -2,16 +2,13 @@ import type { UseMutationOptions } from '@tanstack/react-query';
 import {
   answersTo,
   CONFIRMATIONS,
-  type Fault,
-  type LocalText,
   type RouteBody,
   type RoutePath,
   type RouteResponse,
   type WriteGuard,
 } from '@vivarium/contract';
 import { getAddress, postAddress, type QueryArguments } from './address.ts';
-import { createStore } from '../store.ts';
-import { ApiFault, callFault, faultOf, responseError } from './fault.ts';
+import { ApiFault, callFault, confirmationPrompt, faultOf, responseError } from './fault.ts';
 import { keyHeaders } from './key.ts';
 
 interface FetchOptions extends RequestInit {
@@ -76,11 +73,6 @@ export async function getText<Path extends RoutePath<'GET'>>(
 ): Promise<string> {
   return (await send(getAddress(path, ...query), { method: 'GET' })).text().catch(throwUnreachable);
 }
-
-export type ConfirmationPrompt = { fault: Fault; title: LocalText; answer: (isConfirmed: boolean) => void };
-
-/** The refused write that is waiting for the user's confirmation, if any. */
-export const confirmationPrompt = createStore<ConfirmationPrompt | null>(null);
 
 /**
  * Sends a POST request, for changes and for queries that are too long for a URL. If the server holds back a write until

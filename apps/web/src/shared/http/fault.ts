@@ -1,4 +1,5 @@
-import { CALL_FAULT_TEXTS, type Fault } from '@vivarium/contract';
+import { CALL_FAULT_TEXTS, type Fault, type LocalText } from '@vivarium/contract';
+import { createStore } from '../store.ts';
 
 type CallFaultCode = keyof typeof CALL_FAULT_TEXTS;
 
@@ -25,6 +26,11 @@ export class ApiFault extends Error {
       status === undefined || status === 429 || (status >= 500 && fault.code !== 'START_FAILED');
   }
 }
+
+export type ConfirmationPrompt = { fault: Fault; title: LocalText; answer: (isConfirmed: boolean) => void };
+
+/** The refused write that is waiting for the user's confirmation, if any. */
+export const confirmationPrompt = createStore<ConfirmationPrompt | null>(null);
 
 export function faultOf(error: unknown): Fault {
   return error instanceof ApiFault ? error.fault : callFault('INTERNAL');

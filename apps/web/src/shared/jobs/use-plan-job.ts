@@ -1,10 +1,9 @@
 import type { UseMutationOptions } from '@tanstack/react-query';
-import type { Fault, JobResult, JobView, PlanTicks, WriteGuard } from '@vivarium/contract';
+import type { Confirmation, Fault, JobResult, JobView, PlanTicks, WriteGuard } from '@vivarium/contract';
 import { useState } from 'react';
 import { type Consent, useConsent } from '../confirmation/consent.tsx';
 import { type GuardDraft, useGuardDraftFor } from '../guard/guard-fields.tsx';
 import { useOfferUndo } from '../guard/offer-undo.ts';
-import type { ImpactCheck } from '../impact/use-impact.ts';
 import { isComplete } from './outcome.ts';
 import { useJobEnd, useJobSubmit } from './use-job.ts';
 import { type SelectedPreview, usePlanSelection } from './use-plan-selection.ts';
@@ -29,7 +28,7 @@ interface PlanJobOptions {
   readonly paths: readonly string[];
   /** The ticks until the user changes one. Default: all rows. */
   readonly ticks?: PlanTicks | null;
-  readonly impact?: ImpactCheck;
+  readonly impact?: { readonly isPending: boolean; readonly confirmations: readonly Confirmation[] };
   /** Whether each plan asks for the name again. */
   readonly asksForEachPlan?: boolean;
   /** Returns the message that offers the undo. */

@@ -1,8 +1,8 @@
 import type { NodeView, SetResult } from '@vivarium/contract';
 import { afterEach, describe, expect, expectTypeOf, it, vi } from 'vitest';
 import { getAddress, postAddress } from '../../../src/shared/http/address.ts';
-import { confirmationPrompt, get, post } from '../../../src/shared/http/call.ts';
-import { faultOf } from '../../../src/shared/http/fault.ts';
+import { get, post } from '../../../src/shared/http/call.ts';
+import { confirmationPrompt, faultOf } from '../../../src/shared/http/fault.ts';
 
 afterEach(() => vi.unstubAllGlobals());
 
