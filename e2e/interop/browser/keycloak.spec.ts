@@ -10,7 +10,7 @@ import { expect, test } from './test.ts';
 
 const PASSWORD = 'correct horse battery';
 const CLIENT_SECRET = 'a-secret_with.marks+and/more';
-const NO_ACCESS = 'you do not have access to it';
+const NO_ACCESS = 'You do not have access to prod';
 const GROUPS = { operator: ['/sre'], viewer: ['/dev/backend'], outsider: [], leaver: ['/sre'] };
 
 let keycloak: Keycloak;
