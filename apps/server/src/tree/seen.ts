@@ -19,6 +19,8 @@ export function seenValue(path: string, data: Uint8Array | null, isMasked: MaskP
   return isMasked(path) ? { is: 'masked', isNull } : { is: 'known', isNull, data };
 }
 
-export function seenAcl(entries: readonly AclView[]): SeenAcl {
+/** @param entries null if the server has refused them */
+export function seenAcl(entries: readonly AclView[] | null): SeenAcl {
+  if (entries === null) return { is: 'denied', entries };
   return { is: isMaskedAcl(entries) ? 'hashesHidden' : 'known', entries };
 }

@@ -52,11 +52,13 @@ export function evaluateStep(
 
 /** Whether a znode has an ACL, or will have it once its temporary entry is removed. */
 export function hasAcl(current: CurrentNode, acl: readonly AclView[], us: SessionIdentities): boolean {
-  return current.acl !== null && isStoredAs(current.acl, acl, provenIdentities(us));
+  return current.acl.entries !== null && isStoredAs(current.acl.entries, acl, provenIdentities(us));
 }
 
-function hasData({ data }: CurrentNode, stored: string | null, mayCompare: boolean): boolean {
-  return data !== undefined && (mayCompare || !data?.length) && isSameData(data, bytesOf(stored));
+function hasData({ value }: CurrentNode, stored: string | null, mayCompare: boolean): boolean {
+  return (
+    value.is === 'known' && (mayCompare || !value.data?.length) && isSameData(value.data, bytesOf(stored))
+  );
 }
 
 function evaluateExisting(
@@ -79,23 +81,23 @@ function evaluateChange(
   mayCompare: boolean,
   us: SessionIdentities,
 ): StepVerdict {
-  const { stat } = current;
+  const { stat, value } = current;
   const { czxid, version = stat.version, aversion = stat.aversion } = step.expects;
   if (stat.czxid !== czxid) return changedObstacle('RECREATED');
-  if (step.data !== undefined && current.data === undefined) return failedObstacle('NOAUTH');
+  if (step.data !== undefined && value.is !== 'known') return failedObstacle('NOAUTH');
   // Only an undo finds a lower version: Vivarium was killed before it sent the write.
   if (stat.version < version || stat.aversion < aversion) return { is: 'same' };
   if (
     step.sentSha256 !== undefined &&
     stat.version === version &&
-    sha256(current.data ?? '') !== step.sentSha256
+    sha256((value.is === 'known' && value.data) || '') !== step.sentSha256
   )
     return { is: 'same' };
   if (
     step.sentAcl &&
     stat.aversion === aversion &&
-    current.acl !== null &&
-    !isStoredAs(current.acl, step.sentAcl, us)
+    current.acl.entries !== null &&
+    !isStoredAs(current.acl.entries, step.sentAcl, us)
   )
     return changedObstacle('BADVERSION');
   const isDataKnown =
@@ -110,8 +112,8 @@ function evaluateChange(
 
 function evaluateDelete({ expects, unheard }: DeleteStep, current: CurrentNode): StepVerdict {
   if (unheard !== undefined) {
-    if (current.data === undefined) return failedObstacle('NOAUTH');
-    if (!isUnheard(unheard, current.data, current.stat)) return { is: 'same' };
+    if (current.value.is !== 'known') return failedObstacle('NOAUTH');
+    if (!isUnheard(unheard, current.value.data, current.stat)) return { is: 'same' };
     return current.stat.aversion > (unheard.aversion ?? Infinity)
       ? changedObstacle('BADVERSION')
       : { is: 'due' };

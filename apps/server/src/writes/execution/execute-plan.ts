@@ -245,7 +245,7 @@ class Run {
     const node = await this.#maker.read(step);
     if (node === null || node === 'NOAUTH') return node ?? 'NONODE';
     // The last check might not notice a change of a znode whose value is unreadable.
-    if (node.data !== undefined) this.#runner.checked.set(step.path, { node, mark });
+    if (node.value.is === 'known') this.#runner.checked.set(step.path, { node, mark });
     return node.stat;
   }
 

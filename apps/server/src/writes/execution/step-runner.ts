@@ -283,7 +283,7 @@ export class StepRunner {
       } else if (result.code === 'NONODE') this.#conclude(step, now, { is: 'gone' });
       else {
         const isExplained =
-          result.code === 'NOTEMPTY' && (this.#occupied.has(step.path) || now.data === undefined);
+          result.code === 'NOTEMPTY' && (this.#occupied.has(step.path) || now.value.is !== 'known');
         this.#conclude(step, now, isExplained ? failedObstacle(result.code) : obstacleOf(result.code));
       }
     }

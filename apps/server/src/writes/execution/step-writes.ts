@@ -82,7 +82,8 @@ export function dataWrite(
   const { version, czxid, aversion } = current.stat;
   const data = bytesOf(stored);
   const sent = sha256(data ?? '');
-  const old = base64(current.data ?? null);
+  const oldData = current.value.is === 'known' ? current.value.data : null;
+  const old = base64(oldData);
   const undoStep = {
     op: 'setData',
     path,
@@ -91,14 +92,14 @@ export function dataWrite(
     version: version + 1,
     czxid: hex64(czxid),
     sentBytes: data?.length ?? 0,
-    write: { aversion, ...readersOf(current.acl) },
+    write: { aversion, ...readersOf(current.acl.entries) },
   } as const;
   return {
     intent: {
       op: 'setData',
       path,
       expectsVersion: version,
-      oldSha256: sha256(current.data ?? ''),
+      oldSha256: sha256(oldData ?? ''),
       newSha256: sent,
     },
     expects: { czxid, aversion },
@@ -166,9 +167,9 @@ export function aclWrite(
 
 /** @param isLeaf whether the plan expects that no child has come and gone */
 export function deleteWrite(path: string, current: CurrentNode, isLeaf: boolean): JobWrite<Stat> {
-  const { stat, data } = current;
+  const { stat, value } = current;
   const { version, czxid, aversion, cversion } = stat;
-  const oldSha256 = data === undefined ? null : sha256(data ?? '');
+  const oldSha256 = value.is === 'known' ? sha256(value.data ?? '') : null;
   const undoStep = recreationOf(path, current);
   const operation: MultiWrite<Stat> = {
     path,
@@ -179,7 +180,7 @@ export function deleteWrite(path: string, current: CurrentNode, isLeaf: boolean)
   return {
     intent: { op: 'delete', path, expectsVersion: version, oldSha256, newSha256: null },
     expects: { czxid, aversion, ...(isLeaf ? { cversion } : {}) },
-    needsRead: data !== undefined,
+    needsRead: value.is === 'known',
     oldBytes: stat.dataLength,
     operation,
     requestBytes: setRequestBytes(path, 0),
@@ -196,15 +197,15 @@ function sendDelete(client: ZooKeeper, path: string, version: number): Promise<u
 }
 
 /** Returns the undo step for a delete; null if the znode is ephemeral, or if its data or its whole ACL is unknown. */
-export function recreationOf(path: string, { stat, made, data, acl }: CurrentNode): Recreation | null {
+export function recreationOf(path: string, { stat, made, value, acl }: CurrentNode): Recreation | null {
   const { kind, ttlMs } = made;
-  if (kind === 'ephemeral' || data === undefined || acl === null || isMaskedAcl(acl)) return null;
+  if (kind === 'ephemeral' || value.is !== 'known' || acl.is !== 'known') return null;
   const write = { czxid: hex64(stat.czxid), version: stat.version, aversion: stat.aversion };
   return {
     op: 'create',
     path,
-    data: base64(data),
-    acl: [...acl],
+    data: base64(value.data),
+    acl: [...acl.entries],
     kind,
     ttlMs,
     ...traitsOf(stat, made),
@@ -213,9 +214,9 @@ export function recreationOf(path: string, { stat, made, data, acl }: CurrentNod
 }
 
 /** Whether a step would destroy something that cannot be read. Ephemerals do not count: no undo brings them back. */
-export function isIrreversible(step: WriteStep, { made, data, acl }: CurrentNode): boolean {
-  const isAclHidden = acl === null || isMaskedAcl(acl);
-  if (step.op === 'delete') return made.kind !== 'ephemeral' && (isAclHidden || data === undefined);
+export function isIrreversible(step: WriteStep, { made, value, acl }: CurrentNode): boolean {
+  const isAclHidden = acl.is !== 'known';
+  if (step.op === 'delete') return made.kind !== 'ephemeral' && (isAclHidden || value.is !== 'known');
   return step.op === 'change' && step.acl !== undefined && isAclHidden;
 }
 

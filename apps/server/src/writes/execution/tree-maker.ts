@@ -143,7 +143,7 @@ export class TreeMaker {
     const wasIdentified = this.#session !== null;
     const current = await this.#read(path, withData);
     // An earlier run may have left the znode in a state in which only the temporary entry gives access.
-    const mayBeOurs = current === 'NOAUTH' || current?.acl === null || current?.isUnfinished === true;
+    const mayBeOurs = current === 'NOAUTH' || current?.acl.is === 'denied' || current?.isUnfinished === true;
     return mayBeOurs && !wasIdentified && (await this.identify()) ? this.#read(path, withData) : current;
   }
 
@@ -193,7 +193,7 @@ export class TreeMaker {
     const results = await this.send(
       all.map(({ step: { path }, now: { stat, acl } }, index) =>
         aclWrite(
-          { path, czxid: stat.czxid, aversion: stat.aversion, before: acl },
+          { path, czxid: stat.czxid, aversion: stat.aversion, before: acl.entries },
           acls[index] ?? [],
           this.us,
         ),
@@ -282,7 +282,7 @@ export class TreeMaker {
     const writes = await inParallel(batch, IN_FLIGHT, async (node) => {
       // The server has expanded `auth` to concrete identities, so read such an ACL back.
       const current = hasAuth(node.acl) ? await this.readAcl(node.path) : null;
-      return aclWrite(node, (current === 'NOAUTH' ? null : current?.acl) ?? node.acl, this.us);
+      return aclWrite(node, (current === 'NOAUTH' ? null : current?.acl.entries) ?? node.acl, this.us);
     });
     const results = await this.send(writes);
     const again: UnfinishedNode[] = [];
@@ -297,8 +297,8 @@ export class TreeMaker {
       }
       const current = await this.readAcl(node.path);
       // The ACL is now the other client's, so an undo must not replace it.
-      if (current !== null && current !== 'NOAUTH' && current.isUnfinished && current.acl !== null)
-        again.push({ ...node, acl: current.acl, aversion: current.stat.aversion, before: null });
+      if (current !== null && current !== 'NOAUTH' && current.isUnfinished && current.acl.entries !== null)
+        again.push({ ...node, acl: current.acl.entries, aversion: current.stat.aversion, before: null });
     }
     return again;
   }

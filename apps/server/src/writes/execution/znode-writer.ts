@@ -134,8 +134,8 @@ export class ZnodeWriter {
 
   /** Sets a znode's ACL and returns the new stat. Fails with BADVERSION if the ACL changed since the user saw it. */
   async setAcl(body: AclBody, author: Author): Promise<UndoableResult<Stat>> {
-    const { stat, acl: before } = await this.#expect(body, { aversion: body.aversion });
-    return this.#send(aclWrite({ ...stat, path: body.path, before }, body.acl), stat, author);
+    const { stat, acl } = await this.#expect(body, { aversion: body.aversion });
+    return this.#send(aclWrite({ ...stat, path: body.path, before: acl.entries }, body.acl), stat, author);
   }
 
   /**
@@ -215,7 +215,7 @@ export class ZnodeWriter {
     const current = await readCurrent(sources, path);
     // Throws BADARGUMENTS for an invalid path, which `readCurrent` takes for a missing znode.
     if (current === null) await sources.tree.stat(path);
-    if (current === null || current === 'NOAUTH' || current.data === undefined)
+    if (current === null || current === 'NOAUTH' || current.value.is !== 'known')
       throw new ZooKeeperError(current === null ? ErrorCode.noNode : ErrorCode.noAuth);
     if (hex64(current.stat.czxid) !== czxid) throw await this.#conflict('RECREATED', path);
     if (mismatchCode(expects, current.stat) !== null) throw await this.#conflict('BADVERSION', path);

@@ -155,7 +155,7 @@ async function findRefused(
   await inParallel(hidden, IN_FLIGHT, async ({ path }) => {
     // The replica knows a stat that the servers may refuse.
     const current = await job.withRetry(() => readCurrent(sources, path));
-    if (current === null || (current !== 'NOAUTH' && current.data !== undefined)) return;
+    if (current === null || (current !== 'NOAUTH' && current.value.is === 'known')) return;
     isEnforced = true;
     if (current === 'NOAUTH' || (current.stat.numChildren > 0 && !parents.has(path))) refused.add(path);
   });

@@ -52,15 +52,15 @@ async function stepOf(
   checks: StepChecks,
 ): Promise<ChangeStep | string> {
   if (node === null) return 'NONODE';
-  if (node === 'NOAUTH' || node.data === undefined) return 'NOAUTH';
+  if (node === 'NOAUTH' || node.value.is !== 'known') return 'NOAUTH';
   const conflict = mismatchCode({ czxid: Number(czxid), version }, node.stat);
   if (conflict !== null) return conflict;
-  const before = Buffer.from(node.data ?? []);
+  const before = Buffer.from(node.value.data ?? []);
   const after = Buffer.from(data, 'base64');
   const warnings = await checks.warningsOf({
     path,
     perms: Perms.write,
-    of: node.acl,
+    of: node.acl.entries,
     isAtomic: true,
     bytes: after.length - before.length,
     undo: toUndoChange(path, before.length),

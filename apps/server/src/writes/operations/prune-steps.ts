@@ -2,7 +2,7 @@ import { inParallel } from '@vivarium/base';
 import { isWithin, joinPath, parentOf, sortByName } from '@vivarium/jute';
 import { bulkReader, namesOf } from '../../tree/tree-reader.ts';
 import { readSubtree, type SubtreeNode, type WalkWants } from '../jobs/read-subtree.ts';
-import type { SeenNodeResult } from '../plans/current-node.ts';
+import type { CurrentNodeResult } from '../plans/current-node.ts';
 import type { PlannerContext } from '../plans/plan-draft.ts';
 import { contentOf } from '../plans/step.ts';
 import type { StepChecks } from '../plans/step-checks.ts';
@@ -24,7 +24,7 @@ export class ExtraSubtrees {
   }
 
   /** Notes a znode of the source, and what is at its path. */
-  see({ path, kind, isHidden, isImplied }: WantedNode, current: SeenNodeResult): void {
+  see({ path, kind, isHidden, isImplied }: WantedNode, current: CurrentNodeResult): void {
     if (!isWithin(path, this.#root) || this.#wanted.has(path)) return;
     this.#wanted.add(path);
     if (current === null || isHidden === true || kind === 'ephemeral') return;

@@ -71,12 +71,12 @@ async function planValue(
   const wanted = job.spec.body;
   if (isWithin(path, systemPathOf(context.ensembleHandles.current))) return 'PROTECTED';
   if (node === null) return 'NONODE';
-  if (node === 'NOAUTH' || node.data === undefined) return 'NOAUTH';
+  if (node === 'NOAUTH' || node.value.is !== 'known') return 'NOAUTH';
   if (node.made.kind === 'ephemeral') {
     draft.leaveOut('skipped', path, context.aliasOf(node.stat.ephemeralOwner));
     return null;
   }
-  const old = (node.data ?? new Uint8Array()) as Bytes;
+  const old = (node.value.data ?? new Uint8Array()) as Bytes;
   const replaced = replaceText(old, wanted);
   if (typeof replaced === 'string') return replaced;
   const { bytes, matches, insideWords } = replaced;
@@ -93,7 +93,13 @@ async function planValue(
   if (!(await checks.fits(setRequestBytes(path, bytes.length)))) return 'TOO_LARGE';
   const growth = bytes.length - old.length;
   const undo = toUndoChange(path, old.length);
-  const warnings = await checks.warningsOf({ path, perms: Perms.write, of: node.acl, bytes: growth, undo });
+  const warnings = await checks.warningsOf({
+    path,
+    perms: Perms.write,
+    of: node.acl.entries,
+    bytes: growth,
+    undo,
+  });
   if (insideWords > 0 && !wanted.wholeWords) warnings.push('insideWord');
   warnings.push(...(await syntaxWarningOf(path, old, bytes)));
   draft.add({

@@ -28,7 +28,8 @@ export async function singleWriteWarnings(
     readCurrent(context, write.op === 'create' ? parentOf(path) : path, false),
   ]);
   if (current === null || current === 'NOAUTH') return [];
-  const { stat, made, acl } = current;
+  const { stat, made } = current;
+  const acl = current.acl.entries;
   if (write.op === 'delete') {
     const { warnings } = await evaluateDeletes(ONCE, context, checks, [{ path, stat, made }], {
       target: null,

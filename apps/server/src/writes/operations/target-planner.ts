@@ -13,12 +13,7 @@ import type { Visibility } from '../../auth/access/visibility.ts';
 import { isOpenAcl, isWider, isWiderForAnyone } from '../acl/acl-rules.ts';
 import type { RequestedAcls } from '../acl/own-login.ts';
 import { SequenceCounters } from '../jobs/sequence-counters.ts';
-import {
-  type CurrentNodeResult,
-  type SeenNode,
-  type SeenNodeResult,
-  seenNode,
-} from '../plans/current-node.ts';
+import { type CurrentNodeResult, type CurrentNode, seenNode } from '../plans/current-node.ts';
 import { oldValueOf } from '../plans/excerpt.ts';
 import type { PlanDraft } from '../plans/plan-draft.ts';
 import { base64, contentOf, type ExpectedStat, type LeftOut } from '../plans/step.ts';
@@ -53,13 +48,13 @@ export interface TargetOptions {
   /** The ACL of new znodes that cannot get their parent's. */
   readonly chosenAcl?: readonly AclView[] | undefined;
   /** Returns whether a change is left out, because the user has not seen it. */
-  readonly isUnseen?: (current: SeenNode, isWider: boolean) => boolean;
+  readonly isUnseen?: (current: CurrentNode, isWider: boolean) => boolean;
   /** Whether a value is masked where it comes from, and not at its path in the target. */
   readonly unmasks: (node: WantedNode) => boolean;
   /** Returns the data to write in place of a value that the author may read. Default: that of the source. */
   readonly replacing?: (node: WantedNode, value: Uint8Array) => Uint8Array | null;
   /** Is told each znode of the source, and what is at its path. */
-  readonly onCompared?: (node: WantedNode, current: SeenNodeResult) => void;
+  readonly onCompared?: (node: WantedNode, current: CurrentNodeResult) => void;
 }
 
 /** A znode of the target, as the plan leaves it for its children. */
@@ -130,7 +125,7 @@ export class TargetPlanner {
       currentNodes.set(node, await this.#options.read(node.path)),
     );
     const sizes = [...currentNodes.values()].map((each) =>
-      each === 'NOAUTH' ? 0 : (each?.data?.length ?? 0),
+      each !== 'NOAUTH' && each?.value.is === 'known' ? each.stat.dataLength : 0,
     );
     if (sizes.length > 0) this.#presentBytes = sizes.reduce((sum, size) => sum + size) / sizes.length;
     for (const node of nodes) {
@@ -158,7 +153,7 @@ export class TargetPlanner {
     await this.#draft.flush();
   }
 
-  #adapted(node: WantedNode, current: SeenNodeResult): WantedNode {
+  #adapted(node: WantedNode, current: CurrentNodeResult): WantedNode {
     const { replacing } = this.#options;
     const value = current === 'NOAUTH' ? null : current?.value;
     if (replacing === undefined || value?.is !== 'known' || value.data === null) return node;
@@ -166,9 +161,9 @@ export class TargetPlanner {
     return data === node.data ? node : { ...node, data };
   }
 
-  #plan(node: WantedNode, current: SeenNodeResult): Parent | Promise<Parent> {
+  #plan(node: WantedNode, current: CurrentNodeResult): Parent | Promise<Parent> {
     const { checks, kind } = this.#options;
-    if (current !== null && current !== 'NOAUTH') checks?.see(current.acl);
+    if (current !== null && current !== 'NOAUTH') checks?.see(current.acl.entries);
     if (node.isImplied && current !== null) {
       // The ancestors of a copy and the root are not part of the source, so its numbers prove nothing about them.
       if (kind !== 'copy' && node.path !== '/') this.#counters.see(node, false);
@@ -189,7 +184,7 @@ export class TargetPlanner {
     return this.#change(node, current, isSame);
   }
 
-  async #create(node: WantedNode, current: SeenNode | null): Promise<Parent> {
+  async #create(node: WantedNode, current: CurrentNode | null): Promise<Parent> {
     const { path, data, kind, ttlMs, hasChildren, counter } = node;
     const { checks, keepsAcls, chosenAcl } = this.#options;
     const parent = this.#parents.get(parentOf(path));
@@ -198,7 +193,7 @@ export class TargetPlanner {
     if (parent.state !== 'existing' && parent.state !== 'new')
       return this.#leaveOut('failed', node, PARENT_FAULTS[parent.state], current);
     const isTooOpen = keepsAcls === true && node.acl !== null && isWiderForAnyone(node.acl, parent.acl);
-    const own = (isTooOpen ? null : node.acl) ?? current?.acl ?? null;
+    const own = (isTooOpen ? null : node.acl) ?? current?.acl.entries ?? null;
     // Neither ACL will do if each gives everyone something that the other does not.
     const mayInherit = own === null && !(node.acl && parent.acl && isWiderForAnyone(parent.acl, node.acl));
     const revealsHashes =
@@ -209,7 +204,7 @@ export class TargetPlanner {
       this.#draft.report.add('aclNeeded');
       return this.#leaveOut('failed', node, 'ACL_NEEDED', current);
     }
-    const acl = this.#storable(wanted, current?.acl ?? parent.acl);
+    const acl = this.#storable(wanted, current?.acl.entries ?? parent.acl);
     if (typeof acl === 'string') return this.#leaveOut('failed', node, acl, current);
     const limit = limitOfPath(path);
     if (limit !== null && this.#options.kind !== 'restore')
@@ -250,19 +245,20 @@ export class TargetPlanner {
     return { state: current === null ? 'new' : 'existing', acl, bound: isOpener ? parent.bound : acl };
   }
 
-  async #change(node: WantedNode, current: SeenNode, isDataSame: boolean): Promise<Parent> {
+  async #change(node: WantedNode, current: CurrentNode, isDataSame: boolean): Promise<Parent> {
     const { path, data, hasChildren, counter } = node;
     const { checks, kind, keepsAcls, isUnseen } = this.#options;
-    const wanted = (keepsAcls === true ? null : node.acl) ?? (current.isUnfinished ? current.acl : null);
-    const isHidden = current.acl !== null && this.#hidesHashes(path, current.acl);
-    const known = isHidden ? maskDigests(current.acl) : current.acl;
-    const comparable = isHidden ? null : current.acl;
-    const acl = wanted === null ? null : this.#storable(wanted, current.acl, comparable);
+    const wanted =
+      (keepsAcls === true ? null : node.acl) ?? (current.isUnfinished ? current.acl.entries : null);
+    const isHidden = current.acl.entries !== null && this.#hidesHashes(path, current.acl.entries);
+    const known = isHidden ? maskDigests(current.acl.entries) : current.acl.entries;
+    const comparable = isHidden ? null : current.acl.entries;
+    const acl = wanted === null ? null : this.#storable(wanted, current.acl.entries, comparable);
     const isAclSame =
       acl === null ||
       (typeof acl !== 'string' && !current.isUnfinished && comparable !== null && isSameAcl(acl, comparable));
     const isKindSame = hasSameKind(node, current);
-    this.#countIgnoredAcl(node, current.acl);
+    this.#countIgnoredAcl(node, current.acl.entries);
     if (isDataSame && isAclSame && isKindSame) {
       this.#draft.addSame(path, contentOf(current.stat));
       return existing(current);
@@ -280,7 +276,8 @@ export class TargetPlanner {
     const growth = isDataSame ? 0 : (data?.length ?? 0) - bytes;
     const undo = toUndoChange(path, isDataSame ? undefined : bytes, after);
     const warnings =
-      (await checks?.warningsOf({ path, perms, of: current.acl, acl: after, bytes: growth, undo })) ?? [];
+      (await checks?.warningsOf({ path, perms, of: current.acl.entries, acl: after, bytes: growth, undo })) ??
+      [];
     if (!isDataSame && this.#unmasks(node)) warnings.unshift('unmasked');
     const { value } = current;
     const old = value.is === 'known' ? value.data : bytes > 0 ? 'masked' : null;
@@ -294,7 +291,7 @@ export class TargetPlanner {
       source: node.source,
       expects: contentOf(current.stat),
       ...(isDataSame ? {} : { data: { before, after: base64(data) } }),
-      ...(after === undefined ? {} : { acl: { before: current.acl, after }, hasChildren, counter }),
+      ...(after === undefined ? {} : { acl: { before: current.acl.entries, after }, hasChildren, counter }),
       ...(isUncompared && { isUncompared }),
       ...warningsField(widens ? ['wider', ...warnings] : warnings),
     });
@@ -302,8 +299,8 @@ export class TargetPlanner {
     this.#list('change', node, value.is === 'masked' && !isDataSame ? 'MASKED' : aspects);
     if (after === undefined) return existing(current);
     // The user may still choose not to overwrite, so children are judged by the narrower ACL.
-    const narrower = widens ? current.acl : after;
-    return { state: 'existing', acl: narrower, bound: narrower, possibleAcls: [current.acl, after] };
+    const narrower = widens ? current.acl.entries : after;
+    return { state: 'existing', acl: narrower, bound: narrower, possibleAcls: [current.acl.entries, after] };
   }
 
   /** Whether comparing an ACL would confirm a guessed password to somebody who may not see its hash. */
@@ -354,16 +351,17 @@ export class TargetPlanner {
     what: LeftOut['what'],
     { path, from, source }: WantedNode,
     detail: string | null,
-    current: SeenNodeResult,
+    current: CurrentNodeResult,
   ): Parent {
     this.#draft.leaveOut(what, this.#options.isForeign ? path : (from ?? path), detail, source);
     return current === null ? ABSENT : existing(current);
   }
 }
 
-function existing(current: SeenNode | 'NOAUTH'): Parent {
+function existing(current: CurrentNode | 'NOAUTH'): Parent {
   if (current === 'NOAUTH') return { state: 'existing', acl: null, bound: null };
-  const { acl, made, stat } = current;
+  const { made, stat } = current;
+  const acl = current.acl.entries;
   const state = made.kind === 'ephemeral' ? 'ephemeral' : 'existing';
   return { state, acl, bound: acl, expects: { czxid: stat.czxid, aversion: stat.aversion } };
 }

@@ -5,7 +5,7 @@ import { clientTree } from '../../tree/client-tree.ts';
 import type { MaskPredicate } from '../../tree/masked-tree.ts';
 import { kindIn, type NodeKind } from '../../tree/node-kind.ts';
 import type { Replica } from '../../tree/replica.ts';
-import { type SeenValue, seenValue } from '../../tree/seen.ts';
+import { type SeenAcl, type SeenValue, seenAcl, seenValue } from '../../tree/seen.ts';
 import { bulkReader, orNull, orRefusal, type Refusal, type TreeReader } from '../../tree/tree-reader.ts';
 import { hasMark, withoutMark } from '../acl/unfinished-mark.ts';
 import type { Job } from '../jobs/job.ts';
@@ -20,10 +20,9 @@ const SMALL_VALUE_BYTES = 512;
 export interface CurrentNode {
   readonly stat: Stat;
   readonly made: NodeKind;
-  /** Undefined if it was not requested, or may not be read. */
-  readonly data: Uint8Array | null | undefined;
-  /** Without the temporary entry of `UnfinishedMark`; null if it may not be read. */
-  readonly acl: readonly AclView[] | null;
+  readonly value: SeenValue;
+  /** Without the temporary entry of `UnfinishedMark`. */
+  readonly acl: SeenAcl;
   /** Whether a job created the znode and stopped before it had set the final ACL. */
   readonly isUnfinished: boolean;
 }
@@ -31,18 +30,14 @@ export interface CurrentNode {
 /** A znode; null if it is missing, and `NOAUTH` if the server refuses even its stat. */
 export type CurrentNodeResult = CurrentNode | 'NOAUTH' | null;
 
-/** A znode as a planner gets it. Only the job that writes needs the real value, for its undo. */
-export type SeenNode = Omit<CurrentNode, 'data'> & { readonly value: SeenValue };
-export type SeenNodeResult = SeenNode | 'NOAUTH' | null;
-
+/** Returns a znode as a planner gets it. Only the job that writes needs the real value, for its undo. */
 export function seenNode(
   path: string,
   node: CurrentNodeResult,
   hides: MaskPredicate | false,
-): SeenNodeResult {
-  if (node === null || node === 'NOAUTH') return node;
-  const { data, ...rest } = node;
-  return { ...rest, value: data === undefined ? { is: 'denied' } : seenValue(path, data, hides) };
+): CurrentNodeResult {
+  if (node === null || node === 'NOAUTH' || node.value.is !== 'known') return node;
+  return { ...node, value: seenValue(path, node.value.data, hides) };
 }
 
 /** Reads a znode from the ensemble. */
@@ -57,7 +52,8 @@ export async function readCurrent(
     // A write that expects the older stat fails if the znode changed between the two reads.
     const stat = olderOf(orNull(read)?.stat, orNull(list)?.stat) ?? (await tree.stat(path));
     if (typeof stat === 'string') return stat === 'NONODE' ? null : stat;
-    return nodeOf(stat, await kindOf(path, stat), orNull(read)?.data, orNull(list)?.acl ?? null);
+    const value: SeenValue = withData ? valueOfRead(orNull(read)?.data) : { is: 'unread' };
+    return nodeOf(stat, await kindOf(path, stat), value, orNull(list)?.acl ?? null);
   } catch (error) {
     // No znode exists at an invalid path.
     if (error instanceof ZooKeeperError && error.codeName === 'BADARGUMENTS') return null;
@@ -74,7 +70,7 @@ export async function readBeforeDelete(
   if (read === null || read.stat.czxid !== expects.czxid || read.stat.aversion !== openAversion)
     return readCurrent(sources, path);
   const { stat, data } = read;
-  return { stat, made: await sources.kindOf(path, stat), data, acl: OPEN_ACL, isUnfinished: false };
+  return nodeOf(stat, await sources.kindOf(path, stat), valueOfRead(data), OPEN_ACL);
 }
 
 /** Reads a stat from a tree `bulkReader`. `bytes` is the size that the znode's value is expected to have. */
@@ -105,11 +101,22 @@ export async function readReplica(replica: Replica, path: string): Promise<Curre
   const node = await orRefusal(() => replica.node(path));
   if (typeof node === 'string') return node === 'NONODE' ? null : node;
   const data = node.isReadable ? (node.data ?? null) : undefined;
-  return nodeOf(node.stat, kindIn(replica, path, node.stat), data, replica.acl(path));
+  return nodeOf(node.stat, kindIn(replica, path, node.stat), valueOfRead(data), replica.acl(path));
 }
 
-function nodeOf(stat: Stat, made: NodeKind, data: CurrentNode['data'], acl: CurrentNode['acl']): CurrentNode {
-  return { stat, made, data, acl: acl && withoutMark(acl), isUnfinished: acl !== null && hasMark(acl) };
+/** @param data undefined if the server has refused it */
+function valueOfRead(data: Uint8Array | null | undefined): SeenValue {
+  return data === undefined ? { is: 'denied' } : { is: 'known', isNull: data === null, data };
+}
+
+function nodeOf(stat: Stat, made: NodeKind, value: SeenValue, acl: readonly AclView[] | null): CurrentNode {
+  return {
+    stat,
+    made,
+    value,
+    acl: seenAcl(acl && withoutMark(acl)),
+    isUnfinished: acl !== null && hasMark(acl),
+  };
 }
 
 /** Whether two values have the same bytes. No data counts as empty data. */

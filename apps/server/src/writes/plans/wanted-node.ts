@@ -1,5 +1,5 @@
 import type { UploadNode } from '../transfer/upload-file.ts';
-import { isSameData, type SeenNode } from './current-node.ts';
+import { isSameData, type CurrentNode } from './current-node.ts';
 
 /** A znode to import, restore or copy, under the path that it has in the target. */
 export interface WantedNode extends UploadNode {
@@ -24,13 +24,13 @@ export function missingParent(path: string): WantedNode {
 }
 
 /** Whether both znodes have the same kind and TTL, which no write can change. An unknown kind counts as the same. */
-export function hasSameKind({ kind, kindKnown, ttlMs }: WantedNode, { made }: SeenNode): boolean {
+export function hasSameKind({ kind, kindKnown, ttlMs }: WantedNode, { made }: CurrentNode): boolean {
   if (made.kind === 'ephemeral') return false;
   return !kindKnown || !made.isKnown || (kind === made.kind && ttlMs === made.ttlMs);
 }
 
 /** Whether both znodes have the same data. If `isExact`, null data and empty data count as different. */
-export function hasSameData(node: WantedNode, { stat, value }: SeenNode, isExact: boolean): boolean {
+export function hasSameData(node: WantedNode, { stat, value }: CurrentNode, isExact: boolean): boolean {
   if (!('isNull' in value)) return false;
   // Everybody sees the stat, so it is no secret that a value is empty or was not written since.
   if (value.is === 'masked' && stat.dataLength > 0)

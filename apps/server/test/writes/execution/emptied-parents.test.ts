@@ -12,8 +12,8 @@ const PATHS = ['/c/a', '/c/b', '/c/c'];
 const node = {
   stat: { ...NO_STAT, numChildren: 3 },
   made: nodeKind(0n),
-  data: null,
-  acl: OPEN_ACL,
+  value: { is: 'known', isNull: true, data: null } as const,
+  acl: { is: 'known', entries: OPEN_ACL } as const,
   isUnfinished: false,
 };
 

@@ -3,6 +3,7 @@ import type { Stat, Zxid } from '@vivarium/jute';
 import { expect, it, vi } from 'vitest';
 import { sha256 } from '../../../src/storage/audit/audit-log.ts';
 import { nodeKind } from '../../../src/tree/node-kind.ts';
+import { seenAcl, seenValue } from '../../../src/tree/seen.ts';
 import { evaluateStep } from '../../../src/writes/execution/evaluate-step.ts';
 import {
   aclWrite,
@@ -23,15 +24,17 @@ const [OLD_ACL, MY_ACL, THEIR_ACL] = [entriesOf(OPEN), entriesOf(RESTRICTED), en
 const [OLD, MINE, THEIRS] = [Buffer.from('old'), Buffer.from('mine'), Buffer.from('theirs')];
 const [path, czxid, data] = ['/a', '0x8', OLD.toString('base64')];
 
+type Facts = Partial<Pick<CurrentNode, 'made'>> & { data?: Buffer | null | undefined; acl?: typeof MY_ACL };
+
 /** Returns the znode as a job has left it, with later changes. */
-function node(stat: Partial<Stat> = {}, facts: Partial<CurrentNode> = {}): CurrentNode {
+function node(stat: Partial<Stat> = {}, facts: Facts = {}): CurrentNode {
+  const { made, data, acl } = { made: nodeKind(0n), data: MINE, acl: MY_ACL, ...facts };
   return {
     stat: { ...NO_STAT, czxid: 8 as Zxid, version: 3, aversion: 2, ...stat },
-    made: nodeKind(0n),
-    data: MINE,
-    acl: MY_ACL,
+    made,
+    value: data === undefined ? { is: 'denied' } : seenValue(path, data, () => false),
+    acl: seenAcl(acl),
     isUnfinished: false,
-    ...facts,
   };
 }
 
@@ -108,6 +111,6 @@ it('stores that a znode had no data before a job set it', () => {
 it('has no undo for the delete or the ACL change of a znode whose ACL has a hidden hash', () => {
   const now = node({}, { acl: [{ scheme: 'digest', id: 'ada:x', perms: 31 }] });
   expect(recreationOf(path, now)).toBeNull();
-  expect(aclWrite({ ...now.stat, path, before: now.acl }, MY_ACL, US).back(0)).toBeNull();
+  expect(aclWrite({ ...now.stat, path, before: now.acl.entries }, MY_ACL, US).back(0)).toBeNull();
   expect(isIrreversible({ op: 'delete', path, expects: {} }, now)).toBe(true);
 });

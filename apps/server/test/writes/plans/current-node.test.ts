@@ -30,8 +30,10 @@ it.each(CHANGES)('returns the older stat of a znode that %s between its two read
 
 it.each(CHANGES)("trusts a plan's open ACL until the znode %s", async (_, later) => {
   const step = { op: 'delete', path: '/a', expects: { czxid: 5 }, openAversion: 1 } as const;
-  expect(await readBeforeDelete(sourcesWith(PLANNED, PLANNED), step)).toMatchObject({ acl: OPEN_ACL });
+  expect(await readBeforeDelete(sourcesWith(PLANNED, PLANNED), step)).toMatchObject({
+    acl: { entries: OPEN_ACL },
+  });
   expect(await readBeforeDelete(sourcesWith(later, later), step)).toMatchObject({
-    acl: entriesOf(RESTRICTED),
+    acl: { entries: entriesOf(RESTRICTED) },
   });
 });
