@@ -1,6 +1,12 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { applyTyped, NOTHING_TYPED, withKey, withText } from '../../../src/shared/ui/keyboard/typed-text.ts';
+import {
+  applyTyped,
+  NOTHING_TYPED,
+  withKey,
+  withText,
+  withUndo,
+} from '../../../src/shared/ui/keyboard/typed-text.ts';
 
 interface Field {
   readonly value: string;
@@ -28,7 +34,13 @@ function typeAhead(keys: readonly string[], { value, start, end }: Field): strin
   let typed = NOTHING_TYPED;
   let held: Field = { value: '', start: 0, end: 0 };
   for (const key of keys) {
-    const event = { key: key.replace('^', ''), ctrlKey: key.startsWith('^'), metaKey: false, altKey: false };
+    const event = {
+      key: key.replace('^', ''),
+      ctrlKey: key.startsWith('^'),
+      metaKey: false,
+      altKey: false,
+      shiftKey: false,
+    };
     typed = withKey(typed, event, held.start === held.end ? held.start : null);
     const next = press(held, key);
     if (next.value !== held.value || key.length === 1) typed = withText(typed, next.value);
@@ -70,4 +82,11 @@ it('finds no position in an unseen value of several lines, except its ends and a
   const places = ['selection', 'lineStart', 'lineEnd', 'unknown', 'start', 'end', 'all'] as const;
   const values = places.map((place) => applyTyped('a\nb', null, { text: 'x', place, erased: 0 })?.value);
   expect(values).toEqual([undefined, undefined, undefined, undefined, 'xa\nb', 'a\nbx', 'x']);
+});
+
+it('places no text after Shift has selected unseen text, or after an undo', () => {
+  const shiftEnd = { key: 'End', ctrlKey: false, metaKey: false, altKey: false, shiftKey: true };
+  expect(applyTyped('old', null, withText(withKey(NOTHING_TYPED, shiftEnd, 0), 'new'))).toBeNull();
+  expect(withUndo('').isEdit).toBe(false);
+  expect(applyTyped('old', null, withUndo('x'))).toBeNull();
 });

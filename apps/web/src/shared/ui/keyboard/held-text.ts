@@ -11,7 +11,7 @@ import { inheritFocusReturn } from './focus-return.ts';
 import css from './held-text.module.css';
 import { isAltCharacter } from './is-typing.ts';
 import { typeInto } from './type-into.ts';
-import { applyTyped, NOTHING_TYPED, type TypedText, withKey, withText } from './typed-text.ts';
+import { applyTyped, NOTHING_TYPED, type TypedText, withKey, withText, withUndo } from './typed-text.ts';
 
 const QUOTED_MAX = 80;
 
@@ -52,7 +52,11 @@ export class TextHold {
     this.#box.append(this.#caption, field);
     (within?.closest('dialog, [popover]') ?? document.body).append(this.#box);
     field.addEventListener('keydown', (event) => this.#onKey(event, onKey), options);
-    field.addEventListener('input', () => (this.#typed = withText(this.#typed, field.value)), options);
+    const onInput = (event: Event): void => {
+      const isUndo = (event as InputEvent).inputType?.startsWith('history');
+      this.#typed = isUndo ? withUndo(field.value) : withText(this.#typed, field.value);
+    };
+    field.addEventListener('input', onInput, options);
     // A click puts the caret into the typed text.
     field.addEventListener(
       'mousedown',

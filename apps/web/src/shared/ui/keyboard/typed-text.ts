@@ -19,7 +19,7 @@ export interface TypedText {
 
 export const NOTHING_TYPED: TypedText = { isEdit: false, text: '', place: 'selection', erased: 0 };
 
-type Key = Pick<KeyboardEvent, 'key' | 'ctrlKey' | 'metaKey' | 'altKey'>;
+type Key = Pick<KeyboardEvent, 'key' | 'ctrlKey' | 'metaKey' | 'altKey' | 'shiftKey'>;
 
 const isAtEnd = (place: TypedPlace): boolean => place === 'end' || place === 'lineEnd';
 
@@ -35,6 +35,11 @@ export function withKey(typed: TypedText, event: Key, caret: number | null): Typ
 
 export function withText({ place, erased, nextPlace }: TypedText, text: string): TypedText {
   return { isEdit: true, text, place: nextPlace ?? place, erased };
+}
+
+/** Follows an undo, which may have brought back text that the edit had replaced. */
+export function withUndo(text: string): TypedText {
+  return text === '' ? NOTHING_TYPED : { ...NOTHING_TYPED, isEdit: true, text, place: 'unknown' };
 }
 
 function withErasing(
@@ -56,6 +61,8 @@ function placeAfter(typed: TypedText, event: Key, caret: number | null): TypedPl
   const { isEdit, text, place, nextPlace } = typed;
   const { key, altKey } = event;
   const hasModifier = event.ctrlKey || event.metaKey;
+  // Shift would select a part of the unseen text.
+  if (!isEdit && event.shiftKey) return 'unknown';
   if (!isEdit && key === 'End') return hasModifier ? 'end' : 'lineEnd';
   if (!isEdit && key === 'Home') return hasModifier ? 'start' : 'lineStart';
   if (!isEdit) return 'unknown';
