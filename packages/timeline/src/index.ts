@@ -3,6 +3,7 @@ export { lacksWrites } from './facts/fold-round.ts';
 export { isDropped, isPodName, isUnobserved } from './facts/member-facts.ts';
 export { foldEvent } from './fold-event.ts';
 export { interruptedOutageOf } from './history/continued-outage.ts';
+export { hasLostQuorum } from './history/ensemble-outages.ts';
 export { isClientTotalLow } from './history/fold-client-recovery.ts';
 export { SPANS_KEPT } from './history/fold-unobserved.ts';
 export { changesOf, formerAddressesOf } from './history/state-changes.ts';

@@ -4,7 +4,7 @@
 // example, zk2 stops at 10:05 in a window from 10:00 to 10:30. If somebody starts another hour at 10:20, an outage
 // until 11:00 is planned, although neither window contains all of it.
 
-import { isOutageOf } from '@vivarium/timeline';
+import { hasLostQuorum, isOutageOf } from '@vivarium/timeline';
 import type { FailoverSummary } from '../failover/failover.ts';
 import type { MaintenanceWindow } from './maintenance.ts';
 
@@ -56,7 +56,7 @@ export function windowOfElection(
   nowMs: number,
 ): MaintenanceWindow | undefined {
   const { cause, startedAtMs, endedAtMs, fromLeader, members } = election;
-  if (cause.kind === 'quorumLost') return undefined;
+  if (hasLostQuorum(cause)) return undefined;
   const name = members?.find(({ id }) => id === fromLeader)?.name;
   return windowAround(
     windows,

@@ -7,7 +7,10 @@ import { hasQuorum } from '../model/verdict.ts';
 import { BLIP_MS, RESIGNED_MS } from '../model/waiting-times.ts';
 
 /** Whether so many voters were out that the others were no quorum. */
-export function hasLostQuorum({ kind, members = [] }: FailoverRecord['cause']): boolean {
+export function hasLostQuorum({
+  kind,
+  members = [],
+}: Pick<FailoverRecord['cause'], 'kind' | 'members'>): boolean {
   return kind === 'quorumLost' || (kind !== 'silent' && members.length > 0);
 }
 

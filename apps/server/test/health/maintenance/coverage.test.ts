@@ -90,13 +90,13 @@ describe('leader-changes', () => {
     expect(messagesOf(new WindowBench(windowOf('zk-1', 0, 600)), more)).toEqual(['75 leader-changes fires']);
   });
 
-  it('counts losses of the quorum inside a window', () => {
-    const lost = failovers.map((each) => ({
-      ...each,
-      cause: { ...each.cause, kind: 'quorumLost' as const },
-    }));
-    expect(messagesOf(new WindowBench(windowOf(null, 0, 600)), lost)).toEqual(['55 leader-changes fires']);
-  });
+  it.each([{ kind: 'quorumLost' as const }, { members: [1, 2] }])(
+    'counts losses of the quorum inside a window: %o',
+    (cause) => {
+      const lost = failovers.map((each) => ({ ...each, cause: { ...each.cause, ...cause } }));
+      expect(messagesOf(new WindowBench(windowOf(null, 0, 600)), lost)).toEqual(['55 leader-changes fires']);
+    },
+  );
 
   it('does not resolve a firing alert while the elections continue inside a window', () => {
     const endless = Array.from({ length: 12 }, (_, index) => electionOf(10 + 100 * index, 1));

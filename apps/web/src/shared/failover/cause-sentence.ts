@@ -1,5 +1,11 @@
 import type { EnsembleView, FailoverSummary } from '@vivarium/contract';
-import { isElection, PROMPT_MS, stateName, wasAlreadyOut } from '@vivarium/timeline';
+import {
+  isElection,
+  PROMPT_MS,
+  stateName,
+  wasAlreadyOut,
+  hasLostQuorum as lacksQuorum,
+} from '@vivarium/timeline';
 import { formatElapsed } from '../i18n/format.ts';
 import type { Translate } from '../i18n/language.ts';
 import { shortNameIn } from '../short-names.ts';
@@ -24,9 +30,9 @@ export function listNames(ids: readonly number[], nameOf: NameOf, t: Translate):
   return names.length === 0 ? last : t('member.and', { others: names.join(t('between.items')), last });
 }
 
-/** Whether so many voters were out that the others were no quorum. */
-export function hasLostQuorum({ cause: { kind, members = [] } }: FailoverSummary): boolean {
-  return kind === 'quorumLost' || (kind !== 'silent' && kind !== 'beforeStart' && members.length > 0);
+/** Whether Vivarium saw the quorum being lost. */
+export function hasLostQuorum({ cause }: FailoverSummary): boolean {
+  return cause.kind !== 'beforeStart' && lacksQuorum(cause);
 }
 
 /** Describes what started an outage, and names every voter that was out for a reason of its own. */
