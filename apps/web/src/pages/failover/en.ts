@@ -59,6 +59,8 @@ export const en = {
   'figures.syncMs': 'Sync',
   'figures.unavailableMs': 'Not serving',
   legend: 'Legend',
+  missingOutage:
+    'This outage is no longer listed. It is too old, or has become part of an election in History.',
   missing: ({ n }) => `There is no record of this election. Only the latest ${n} are kept.`,
   loading: 'Loading the record…',
   earlier: ({ time }) => `This describes an earlier failover, not the outage at ${time}.`,

@@ -22,7 +22,7 @@ export function FailoverPage() {
   const t = useTranslate();
   usePageTitle(t('nav.failover'));
   const ensemble = useEnsembleStates();
-  const { outages, error: listError } = useOutages(ensemble);
+  const { outages, isLoaded, error: listError } = useOutages(ensemble);
   const params = useParams({ strict: false });
   const search = useSearch({ strict: false }) as FailoverSearch;
   const navigate = useNavigate();
@@ -42,6 +42,7 @@ export function FailoverPage() {
   }, [id, latest, isWithdrawn, navigate]);
   if (ensemble === null) return <Heading>{t('verdict.connecting')}</Heading>;
   const outage = file === null ? outages.members.find((each) => each.id === search.outage) : undefined;
+  const wantsOutage = file === null && search.outage !== undefined;
   const go = (next: FailoverSearch): void => {
     // A position belongs to one election. Without one, the page goes on to the next election.
     const follows = id === null || (id === latest && isEmpty(next) && isFromLive.current);
@@ -57,11 +58,11 @@ export function FailoverPage() {
       ensemble={ensemble}
       outages={outages}
       outage={outage}
-      view={file?.view ?? (isListed && outage === undefined ? data : undefined)}
+      view={file?.view ?? (isListed && !wantsOutage ? data : undefined)}
       error={file === null ? (error ?? failureReason) : null}
       fileName={file?.name}
       isLatest={file === null && (id === latest || !isListed)}
-      isMissing={isWithdrawn}
+      isMissing={wantsOutage ? isLoaded && outage === undefined : isWithdrawn}
       isChosen={params.id !== undefined}
       search={file === null ? search : (file.search ?? {})}
       onGo={go}
@@ -73,7 +74,7 @@ export function FailoverPage() {
         ensemble={ensemble}
         outages={outages}
         error={listError}
-        current={file === null ? (outage?.id ?? id) : null}
+        current={file === null ? (search.outage ?? id) : null}
         onChoose={() => setFile(null)}
       />
     </FailoverView>

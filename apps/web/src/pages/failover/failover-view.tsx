@@ -151,7 +151,9 @@ export function FailoverView(props: FailoverViewProps) {
         {props.isMissing ? (
           <Pane title={t('failover.marks')} className={css.explanation}>
             <p role="status" className="note">
-              {tFailover('missing', { n: FAILOVERS_KEPT })}
+              {tFailover(props.search.outage === undefined ? 'missing' : 'missingOutage', {
+                n: FAILOVERS_KEPT,
+              })}
             </p>
           </Pane>
         ) : view === undefined ? (

@@ -10,8 +10,13 @@ const NONE: OutageList = { members: [], missedElections: [] };
 const isUrgent = ({ kind }: Change): boolean => kind === 'notices';
 
 /** Reads the outages that have no election record, and keeps them current. */
-export function useOutages(ensemble: EnsembleView | null): { outages: OutageList; error: Error | null } {
+export function useOutages(ensemble: EnsembleView | null): {
+  outages: OutageList;
+  isLoaded: boolean;
+  error: Error | null;
+} {
   const { data, error } = useQuery(outagesQuery);
   useSummaryView(outagesQuery, { intervalMs: INTERVAL_MS, isUrgent });
-  return { outages: data === undefined || ensemble === null ? NONE : otherOutages(data, ensemble), error };
+  const isLoaded = data !== undefined && ensemble !== null;
+  return { outages: isLoaded ? otherOutages(data, ensemble) : NONE, isLoaded, error };
 }

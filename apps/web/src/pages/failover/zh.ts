@@ -55,6 +55,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'figures.syncMs': '同步',
   'figures.unavailableMs': '停止服务',
   legend: '图例',
+  missingOutage: '这次故障已不在列表中：可能时间太早，或已并入历史中的某次选举。',
   missing: ({ n }) => `没有这次选举的记录。只保留最近 ${n} 次。`,
   loading: '正在加载记录…',
   earlier: ({ time }) => `以下是较早的一次故障切换，并非 ${time} 的故障。`,
