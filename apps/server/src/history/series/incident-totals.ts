@@ -24,8 +24,6 @@ export interface IncidentRecords {
   /** Whether a data source shows every expiry. */
   readonly seesExpiries: () => boolean;
   readonly missedElections: () => readonly MissedElection[];
-  /** The end of the previous run, which has counted everything until then; null if there was none. */
-  readonly lastStoredMs: number | null;
   readonly wallMs: () => number;
 }
 
@@ -45,6 +43,8 @@ export class IncidentTotals {
   #lengthsMs = new Map<string, number>();
   #droppedMs = 0;
   #downtimeMs: number | null = null;
+  /** Earlier downtime is left out. A run that began above the last one's total would hide the counter's reset. */
+  #startedMs: number;
   readonly #earlierOutages: ReadonlySet<string>;
   #settled: { readonly untilMs: number; readonly count: number };
   #expired = 0;
@@ -52,8 +52,8 @@ export class IncidentTotals {
   constructor(records: IncidentRecords) {
     this.#records = records;
     const nowMs = records.wallMs();
-    const storedMs = Math.min(records.lastStoredMs ?? nowMs, nowMs);
-    const ended = (records.view().outages ?? []).filter(({ end }) => end !== null && end.atMs <= storedMs);
+    this.#startedMs = nowMs;
+    const ended = (records.view().outages ?? []).filter(({ end }) => end !== null);
     this.#earlierOutages = new Set(ended.map(({ id }) => id));
     this.#settled = { untilMs: nowMs, count: 0 };
   }
@@ -72,6 +72,8 @@ export class IncidentTotals {
 
   #addDowntime({ outages = [], verdict }: EnsembleView, nowMs: number): void {
     const isServing = hasQuorum(verdict);
+    // The clock may have been set back.
+    this.#startedMs = Math.min(this.#startedMs, nowMs);
     const lengthsMs = new Map<string, number>();
     for (const outage of outages) {
       const { id, kind, end } = outage;
@@ -91,9 +93,7 @@ export class IncidentTotals {
     if (spansClockJump) return 0;
     const [fromMs, untilMs] =
       lengthMs === null ? [start.max, end?.min ?? nowMs] : [start.atMs, start.atMs + lengthMs];
-    const { lastStoredMs } = this.#records;
-    const isContinued = lastStoredMs !== null && fromMs < lastStoredMs && lastStoredMs <= untilMs;
-    return Math.max(0, untilMs - (isContinued ? lastStoredMs : fromMs));
+    return Math.max(0, untilMs - Math.max(fromMs, this.#startedMs));
   }
 
   #addExpiries(nowMs: number): void {

@@ -31,7 +31,7 @@ export interface Series {
 export interface SeriesDeps extends SupplementalMetricsDeps {
   /** Folder for the metrics. */
   readonly dir: string;
-  readonly eventLog: Pick<EventLog, 'events' | 'missedElections' | 'lastStoredMs'>;
+  readonly eventLog: Pick<EventLog, 'events' | 'missedElections'>;
   readonly sessionEnds: Pick<SessionEnds, 'records' | 'seesExpiries'>;
   readonly wallMs: () => number;
   readonly log: (text: string) => void;
@@ -74,7 +74,6 @@ export async function openSeries(
     sessions: () => sessionEnds.records,
     seesExpiries: () => sessionEnds.seesExpiries,
     missedElections: () => eventLog.missedElections,
-    lastStoredMs: eventLog.lastStoredMs,
     wallMs,
   });
   const sampler = new Sampler({

@@ -88,7 +88,7 @@ export function dashboardFamilies({
     },
     ...requests.families(),
     ...ensembleFamilies(viewModel.view(), viewModel.elections),
-    ...seriesFamilies(viewModel.current.members, series.supplemental),
+    ...seriesFamilies(viewModel.current, series.supplemental),
     ...incidentFamilies(series.incidents()),
     ...healthFamilies(health.list(), hasQuorum(viewModel.current.verdict) !== null),
     ...(backups === undefined ? [] : backupFamilies(backups)),

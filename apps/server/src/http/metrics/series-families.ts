@@ -1,5 +1,5 @@
 import { keeperReleaseOf, type SeriesName } from '@vivarium/contract';
-import { type MemberView, servesClients } from '@vivarium/timeline';
+import { type EnsembleView, type MemberView, servesClients } from '@vivarium/timeline';
 import type { IncidentFigures } from '../../history/series/incident-totals.ts';
 import type { SampleValues } from '../../history/series/member-sample.ts';
 import type { Series } from '../../history/series/open-series.ts';
@@ -12,7 +12,7 @@ type Value = number | null | undefined;
 type MemberMetric = readonly [
   name: string,
   text: string,
-  read: (member: MemberView, supplemental: SampleValues) => Value,
+  read: (member: MemberView, supplemental: SampleValues, epoch: number) => Value,
 ];
 
 /** The series that `ensembleFamilies` exports. */
@@ -21,6 +21,13 @@ type StatusSeries = 'outstanding' | 'connections' | 'lag' | 'znodes' | 'leads';
 const ZXIDS_PER_EPOCH = 2 ** 32;
 
 const toSeconds = (ms: Value): number | null => (typeof ms === 'number' ? ms / 1_000 : null);
+
+/** A follower keeps the zxid of an earlier epoch until the next write. ClickHouse Keeper also gives pings a zxid. */
+function countWrites(member: MemberView, epoch: number): number | null {
+  const { zxid } = member;
+  if (zxid === null || zxid < epoch * ZXIDS_PER_EPOCH || keeperReleaseOf([member]) !== null) return null;
+  return zxid % ZXIDS_PER_EPOCH;
+}
 
 /** Maps each recorded series to its metrics. Rates and averages are exported as the counters behind them. */
 const METRICS: Readonly<Record<Exclude<SeriesName, StatusSeries>, readonly MemberMetric[]>> = {
@@ -37,10 +44,8 @@ const METRICS: Readonly<Record<Exclude<SeriesName, StatusSeries>, readonly Membe
   writesPerSecond: [
     [
       'writes_total',
-      'Transactions that the member has applied in the epoch of its zxid.',
-      // ClickHouse Keeper also gives pings a zxid.
-      (member) =>
-        member.zxid === null || keeperReleaseOf([member]) !== null ? null : member.zxid % ZXIDS_PER_EPOCH,
+      'Transactions that the member has applied in the current epoch.',
+      (member, _more, epoch) => countWrites(member, epoch),
     ],
   ],
   latencyMs: [
@@ -121,7 +126,7 @@ const MEMBER_METRICS = Object.values(METRICS).flat();
 
 /** Returns what the Metrics page charts, for the members that are serving. The values of the others are stale. */
 export function seriesFamilies(
-  members: readonly MemberView[],
+  { members, epoch }: Pick<EnsembleView, 'members' | 'epoch'>,
   supplemental: Series['supplemental'],
 ): Family[] {
   const serving = members
@@ -135,7 +140,10 @@ export function seriesFamilies(
     name: `vivarium_member_${name}`,
     type: name.endsWith('_total') ? 'counter' : 'gauge',
     text,
-    samples: serving.map(({ member, labels, more }) => ({ labels, value: read(member, more) ?? null })),
+    samples: serving.map(({ member, labels, more }) => ({
+      labels,
+      value: read(member, more, epoch ?? 0) ?? null,
+    })),
   }));
 }
 

@@ -20,7 +20,7 @@ function outage(id: string, fromMs: number, lengthMs: number | null): Outage {
   };
 }
 
-function open(initial: object = {}, lastStoredMs: number | null = null) {
+function open(initial: object = {}) {
   const state = {
     nowMs: START_MS,
     view: { verdict: LED, ...initial } as object,
@@ -33,7 +33,6 @@ function open(initial: object = {}, lastStoredMs: number | null = null) {
     sessions: () => state.sessions,
     seesExpiries: () => state.seesExpiries,
     missedElections: () => state.missed,
-    lastStoredMs,
     wallMs: () => state.nowMs,
   });
   const after = (ms: number, view: object = {}) => {
@@ -58,10 +57,10 @@ it('never lowers the downtime when an outage is corrected or dropped', () => {
   expect(after(1_000, { outages: [] }).downtimeMs).toBe(16_000);
 });
 
-it('counts only the part of an outage that the previous run has not counted', () => {
+it('counts only the part of an outage that lies in this run', () => {
   const [old, continued] = [outage('old', 0, 9_000), outage('open', START_MS - 60_000, null)];
-  const { after } = open({ outages: [old, continued] }, START_MS - 20_000);
-  expect(after(9_000, { outages: [old, outage('open', START_MS - 60_000, 65_000)] }).downtimeMs).toBe(25_000);
+  const { after } = open({ outages: [old, continued] });
+  expect(after(9_000, { outages: [old, outage('open', START_MS - 60_000, 65_000)] }).downtimeMs).toBe(5_000);
 });
 
 it('counts an open outage only while the ensemble is known to have no quorum', () => {

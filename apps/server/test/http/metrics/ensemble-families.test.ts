@@ -79,8 +79,8 @@ it('metrics count each election of this run once, and no record in which nobody 
 it("metrics have a member's counters in base units, and none once it stops responding", () => {
   const figures = { atMs: 1, fsyncs: { count: 4, sumMs: 250 }, watches: 0 };
   const polled = foldEvent(EMPTY_VIEW, { ...stamp(1), type: 'statusPolled', status: { ...STATUS, figures } });
-  const samplesOf = ({ members }: EnsembleView) =>
-    prometheusText(seriesFamilies(members, () => ({ dataBytes: 7 })))
+  const samplesOf = (view: EnsembleView) =>
+    prometheusText(seriesFamilies(view, () => ({ dataBytes: 7 })))
       .split('\n')
       .filter((line) => line.startsWith('vivarium'))
       .map((line) => line.replace(/^vivarium_member_|\{.*\}/g, ''));
@@ -93,6 +93,7 @@ it("metrics have a member's counters in base units, and none once it stops respo
     'data_bytes 7',
     'watches 0',
   ]);
+  expect(samplesOf({ ...polled, epoch: 2 }).join()).not.toContain('writes_total');
   const reason = { code: 'connectionRefused' } as never;
   const down = foldEvent(polled, {
     ...stamp(2),

@@ -44,7 +44,8 @@ const NOTES: Readonly<Record<string, string>> = {
     'The states are `starting`, `running` and `failed`. Only a running ensemble has other metrics.',
   vivarium_event_loop_delay_seconds:
     'A high value means that the [server is overloaded](../guide/team.md#size-the-server).',
-  vivarium_member_writes_total: 'It resets at each election, and is absent for ClickHouse Keeper.',
+  vivarium_member_writes_total:
+    'It resets at each election. It is absent for a follower until the next write, and for ClickHouse Keeper.',
   vivarium_member_largest_znode_bytes:
     'It needs the [tap](../guide/load.md#probe-and-tap), and only the leader has it.',
   vivarium_member_busiest_host_connections: 'Only embedded members have it.',
