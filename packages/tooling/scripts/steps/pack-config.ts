@@ -10,6 +10,7 @@ const ENTRIES = {
   'upload-process': join(root, 'apps/server/src/writes/transfer/upload-process.ts'),
 };
 export const NOTICES = 'THIRD-PARTY-NOTICES.md';
+const DECLARATIONS = /apps[\\/]cli[\\/]src[\\/](?:run-command|commands[\\/].+[\\/]command)\.ts$/;
 const OURS = [join(root, 'apps'), join(root, 'packages')];
 const NEIGHBOUR = /new URL\(\s*'([^']+)',\s*import\.meta\.url\s*\)/g;
 
@@ -64,7 +65,13 @@ export function packConfig(folder: string, main = ENTRIES.main): InlineConfig {
       rolldownOptions: {
         input: { ...ENTRIES, main },
         // Use names without a hash: a running program that loads a file later must still find it after a rebuild.
-        output: { format: 'es', entryFileNames: '[name].js', chunkFileNames: '[name].js' },
+        output: {
+          format: 'es',
+          entryFileNames: '[name].js',
+          chunkFileNames: '[name].js',
+          // Every command loads the declarations, with all that they import. As one file, they open much faster.
+          codeSplitting: { groups: [{ name: 'start', test: DECLARATIONS }] },
+        },
       },
     },
   };
@@ -95,6 +102,10 @@ export function commonJsConfig(
           format: 'cjs',
           entryFileNames: '[name].cjs',
           chunkFileNames: `${prefix}-[name].cjs`,
+          // A single entry loads these modules at once, so chunks that are loaded later must not split them up.
+          codeSplitting: {
+            groups: Object.keys(entries).length === 1 ? [{ name: 'start', tags: ['$initial'] }] : [],
+          },
           strict: true,
           comments: false,
         },
