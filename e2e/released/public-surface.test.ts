@@ -46,14 +46,17 @@ it('keeps the public routes, metrics and exports; after an addition, renew the l
   await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot('public-surface.txt');
 });
 
-it('has no internal route that the web app does not call', () => {
-  const webApp = sources
-    .filter((file) => file.startsWith('apps/web/src/'))
-    .map(text)
-    .join('\n');
+it('has no internal route that neither the web app nor a command calls', () => {
+  const codeOf = (app: string): string =>
+    sources
+      .filter((file) => file.startsWith(`apps/${app}/src/`))
+      .map(text)
+      .join('\n');
+  const [webApp, commands] = [codeOf('web'), codeOf('cli')];
   // A path can have both methods, so a call with the other method does not count.
   const isCalled = (key: string): boolean =>
-    new RegExp(`(?<!\\b${key.startsWith('GET') ? 'post' : 'get'}\\(\\s*)'${getPath(key)}'`).test(webApp);
+    new RegExp(`(?<!\\b${key.startsWith('GET') ? 'post' : 'get'}\\(\\s*)'${getPath(key)}'`).test(webApp) ||
+    commands.includes(`'${key}'`);
   expect(routes.filter(([key, { isPublic }]) => !isPublic && !isCalled(key)).map(([key]) => key)).toEqual([]);
 });
 

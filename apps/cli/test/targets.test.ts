@@ -72,12 +72,13 @@ it.each([
   expect((await vivarium(args)).stderr).toContain(message);
 });
 
-it('an import goes through the running up, whose token is private and ends with it', async () => {
+it('an import goes through the running up, whose token is private and ends with it', {
+  tags: ['needs-posix'],
+}, async () => {
   const { address, port } = await startStandalone('app');
   const desktop = await Desktop.start({ connect: address });
   const { token } = lockOf(desktop);
-  if (process.platform !== 'win32')
-    expect(statSync(join(desktop.dataDir, 'vivarium.lock')).mode & 0o077).toBe(0);
+  expect(statSync(join(desktop.dataDir, 'vivarium.lock')).mode & 0o077).toBe(0);
   const ended = await importing(...direct(`localhost:${port}`), '--data', desktop.dataDir, '--write');
   expect([ended.code, ended.stderr, await hasKey(address)]).toEqual([0, '', true]);
   expect(await desktop.ask('/jobs')).toMatchObject({

@@ -29,6 +29,7 @@ export type { Report } from './health/report/report.ts';
 export { modeCell } from './health/report/status-report.ts';
 export { KNOWN_RULES } from './health/rule-settings.ts';
 export type { RouteRequest } from './http/call-route.ts';
+export type { Services } from './main/assemble.ts';
 export type { DashboardOptions } from './main/dashboard-options.ts';
 export { type InProcessOptions, openInProcess } from './main/in-process.ts';
 export { openFiles } from './main/open-files.ts';
@@ -65,3 +66,4 @@ export {
   parseLeftOut,
 } from './writes/transfer/left-out.ts';
 export { placeBelow } from './writes/transfer/target-path.ts';
+export { convertUpload } from './writes/transfer/upload-file.ts';

@@ -71,7 +71,6 @@ export {
   unreadVariables,
   yamlOfVariables,
 } from './team-variables.ts';
-export type { TextFlag } from './text-flags.ts';
 export {
   type DeclaredTunnel,
   isKubeName,
@@ -84,7 +83,6 @@ export {
 export {
   overrideWatch,
   WATCH_FLAGS,
-  type WatchFlag,
   type WatchOptions,
   type WatchOverrides,
 } from './watch.ts';

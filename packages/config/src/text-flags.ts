@@ -10,7 +10,9 @@ type FlagOf<Field> = Field extends { readonly cliFlag: infer Flag extends TextFl
 
 /** The flags of those `Fields` that have one, by flag name. */
 type TextFlags<Fields> = {
-  readonly [Key in keyof Fields as FlagOf<Fields[Key]>['name']]: TextFlag & { readonly key: Key };
+  readonly [Key in keyof Fields as FlagOf<Fields[Key]>['name']]: Readonly<
+    Record<'name' | 'value' | 'help', string>
+  > & { readonly key: Key };
 };
 
 export function withTextFlag<Field extends object, const Name extends string>(

@@ -3,8 +3,8 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node
 import { devNull, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ZooKeeper } from '@vivarium/client';
+import { convertUpload } from '@vivarium/server';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { convertUpload } from '../../../server/src/writes/transfer/upload-file.ts';
 import { declared, line, TestSettings } from '../../../server/test/auth/access/team.ts';
 import { startTeamPage, type TeamPage } from '../../../server/test/auth/access/team-page.ts';
 import { exportTree } from '../../src/commands/export/export-tree.ts';

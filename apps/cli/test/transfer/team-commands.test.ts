@@ -2,8 +2,8 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { ZooKeeper } from '@vivarium/client';
+import { convertUpload } from '@vivarium/server';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { convertUpload } from '../../../server/src/writes/transfer/upload-file.ts';
 import { declared, line, TestSettings } from '../../../server/test/auth/access/team.ts';
 import { startTeamPage, type TeamPage } from '../../../server/test/auth/access/team-page.ts';
 import { exportTree } from '../../src/commands/export/export-tree.ts';

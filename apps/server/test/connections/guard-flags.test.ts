@@ -7,7 +7,7 @@ import { pipeline } from 'node:stream';
 import { ZooKeeper } from '@vivarium/client';
 import { type GuardView, UNLOCKED_MS } from '@vivarium/contract';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { restoreSubtree } from '../../../cli/src/commands/restore/restore-subtree.ts';
+import { restoreSubtree } from '../../../cli/src/index.ts';
 import { backUpOnce } from '../../src/backups/once/backup-once.ts';
 import { GuardedWrites } from '../../src/writes/guard/guarded-writes.ts';
 import { Desktop, startStandalone, temporaryFolder } from './desktop.ts';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { findPoint } from '@vivarium/backups';
 import { ensembleFolder } from '@vivarium/platform';
 import { expect, it } from 'vitest';
-import { restoreSubtree } from '../../../cli/src/commands/restore/restore-subtree.ts';
+import { restoreSubtree } from '../../../cli/src/index.ts';
 import { backUpOnce } from '../../src/backups/once/backup-once.ts';
 import { Desktop, SAVED, startStandalone, temporaryFolder } from './desktop.ts';
 

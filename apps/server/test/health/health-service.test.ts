@@ -6,7 +6,7 @@ import type { SampledNode } from '@vivarium/applications';
 import { ZooKeeper } from '@vivarium/client';
 import { type AuditPage, type HealthView, PASTED_CHARS_MAX } from '@vivarium/contract';
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
-import { runDoctor } from '../../../cli/src/commands/doctor/check-up.ts';
+import { runDoctor } from '../../../cli/src/index.ts';
 import type { CollectorDeps } from '../../src/health/engine/collector.ts';
 import { FactStore } from '../../src/health/engine/fact-store.ts';
 import { dirs, envi, hash } from '../../src/health/facts/commands.ts';

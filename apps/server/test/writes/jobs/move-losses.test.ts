@@ -2,7 +2,7 @@
 import { ZooKeeper } from '@vivarium/client';
 import { COUNTER_STEPS_MAX, type Fault, type JobView, type UndoResult } from '@vivarium/contract';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { previewLines, resultLines } from '../../../../cli/src/commands/restore/subtree-report.ts';
+import { previewLines, resultLines } from '../../../../cli/src/index.ts';
 import { Asker, countOf } from '../../asker.ts';
 import { startTestDashboard, type TestDashboard } from '../../dashboard.ts';
 
