@@ -1,7 +1,7 @@
 import type { Fault } from '@vivarium/contract';
 import { printable, StartError } from '@vivarium/host';
-import { adviceOf } from './confirm-by-flags.ts';
 import { FaultError } from '@vivarium/server';
+import { adviceOf } from './confirm-by-flags.ts';
 
 /** The next step in a terminal, where it differs from that on the page. */
 function nextStepOf({ code, about, details = {}, confirmations = [], next }: Fault): string {

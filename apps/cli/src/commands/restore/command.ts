@@ -1,8 +1,8 @@
 import type { Declaration } from '../../flags/command.ts';
 import { under, wrong } from '../../flags/flag.ts';
 import { SOURCE_FLAGS } from '../../flags/source-flags.ts';
-import { confirmationFlags, WRITE_FLAGS } from '../../flags/write-flags.ts';
 import { DIRECT_FLAGS } from '../../flags/target-flags.ts';
+import { confirmationFlags, WRITE_FLAGS } from '../../flags/write-flags.ts';
 
 export const FOR_FOLDER = under('New data directory', {
   to: { value: 'DIR', help: 'new data directory; must be empty or not exist' },

@@ -13,7 +13,7 @@ import type { Visibility } from '../../auth/access/visibility.ts';
 import { isOpenAcl, isWider, isWiderForAnyone } from '../acl/acl-rules.ts';
 import type { RequestedAcls } from '../acl/own-login.ts';
 import { SequenceCounters } from '../jobs/sequence-counters.ts';
-import { type CurrentNodeResult, type CurrentNode, seenNode } from '../plans/current-node.ts';
+import { type CurrentNode, type CurrentNodeResult, seenNode } from '../plans/current-node.ts';
 import { oldValueOf } from '../plans/excerpt.ts';
 import type { PlanDraft } from '../plans/plan-draft.ts';
 import { base64, contentOf, type ExpectedStat, type LeftOut } from '../plans/step.ts';

@@ -1,5 +1,5 @@
 import type { UploadNode } from '../transfer/upload-file.ts';
-import { isSameData, type CurrentNode } from './current-node.ts';
+import { type CurrentNode, isSameData } from './current-node.ts';
 
 /** A znode to import, restore or copy, under the path that it has in the target. */
 export interface WantedNode extends UploadNode {

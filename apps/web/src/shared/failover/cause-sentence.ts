@@ -1,10 +1,10 @@
 import type { EnsembleView, FailoverSummary } from '@vivarium/contract';
 import {
   isElection,
+  hasLostQuorum as lacksQuorum,
   PROMPT_MS,
   stateName,
   wasAlreadyOut,
-  hasLostQuorum as lacksQuorum,
 } from '@vivarium/timeline';
 import { formatElapsed } from '../i18n/format.ts';
 import type { Translate } from '../i18n/language.ts';
