@@ -144,7 +144,7 @@ test('signing out ends the Keycloak session, and a group change applies at the n
 test('an expired session is renewed without a password only while Keycloak still has its own @release', async ({
   page,
 }) => {
-  const url = `${shortOrigin}/c/prod/tree?path=%2Fzookeeper`;
+  const url = `${shortOrigin}/c/prod/tree?path=/zookeeper`;
   const signInAfterExpiry = async (): Promise<void> => {
     await expect(page.getByText('You have been signed out.')).toBeVisible();
     await page.getByRole('button', { name: 'Sign in' }).click();
