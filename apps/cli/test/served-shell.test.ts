@@ -1,11 +1,15 @@
 // @module-tag ci
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { apiError } from '@vivarium/base';
 import { ZooKeeper } from '@vivarium/client';
 import { SHELL_LINES_MAX } from '@vivarium/contract';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { Desktop, SAVED, startStandalone } from '../../server/test/connections/desktop.ts';
 import { serveFile } from '../../server/test/main/team/team-server.ts';
+import type { CommandApi } from '../src/client/command-api.ts';
+import { ServedShell } from '../src/commands/cli/served-shell.ts';
+import { Terminal } from '../src/terminal/terminal.ts';
 import { launcher, run } from './built.ts';
 
 const YAML = `ensembles:
@@ -127,4 +131,12 @@ it('zkCli.sh ignores the variables that name an ensemble', { tags: ['needs-posix
   expect((await run(join(launcher, '../zkCli.sh'), args, env)).stderr).toBe(
     'vivarium cli: --output requires the get command\n',
   );
+});
+
+it('sends a line again that the rate limit has rejected', async () => {
+  const post = vi.fn().mockRejectedValueOnce(apiError('SLOW_DOWN'));
+  post.mockResolvedValue({ session: 's', lines: [], cut: null, terminalOnly: null, exitCode: 0 });
+  const shell = new ServedShell({ post } as unknown as CommandApi, 's', {}, new Terminal(process));
+  expect(await shell.serve('set /app 1')).toBe(0);
+  expect(post.mock.calls.map(([, { line }]) => line)).toEqual(['set /app 1', 'set /app 1']);
 });

@@ -2,8 +2,15 @@
 import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ZooKeeper } from '@vivarium/client';
+import type { GuardView } from '@vivarium/contract';
 import { expect, it, onTestFinished } from 'vitest';
-import { Desktop, SAVED, startStandalone, temporaryFolder } from '../../server/test/connections/desktop.ts';
+import {
+  Desktop,
+  formOf,
+  SAVED,
+  startStandalone,
+  temporaryFolder,
+} from '../../server/test/connections/desktop.ts';
 import { launcher, run } from './built.ts';
 import { writeFiles } from './transfer/terminal.ts';
 
@@ -143,4 +150,71 @@ it('a read-only command leaves no data directory, and obeys the protected paths 
     '--confirm /app',
   );
   expect(files()).toEqual(before);
+});
+
+it('restore takes no target from the environment if --ensemble selects the source', async () => {
+  const { address } = await startStandalone('app');
+  const args = [
+    'restore',
+    await temporaryFolder(),
+    '--subtree',
+    '/app',
+    '--ensemble',
+    'staging',
+    '--admin-port',
+    '0',
+  ];
+  expect(await vivarium(args, { VIVARIUM_CONNECT: address })).toMatchObject({
+    code: 2,
+    stderr: expect.stringMatching(/^vivarium restore: --ensemble selects only the source/),
+  });
+});
+
+it("rejects a word that is one connection's name and another's title", async () => {
+  const [old, current] = [await startStandalone('app'), await startStandalone('app')];
+  const desktop = await Desktop.start(SAVED);
+  const name = await desktop.add(old.address, { title: 'prod' });
+  await desktop.ask('/server/ensembles/edit', {
+    ...formOf(old.address, { title: 'old prod' }),
+    name,
+    keep: [],
+  });
+  await desktop.add(current.address, { title: 'prod' });
+  const status = (word: string) => vivarium(['status', '--ensemble', word, '--data', desktop.dataDir]);
+  const ambiguous = {
+    code: 3,
+    stdout: '',
+    stderr: expect.stringContaining('may mean prod (titled "old prod") or prod-2'),
+  };
+  expect(await status('prod')).toEqual(ambiguous);
+  await desktop.stop();
+  expect(await status('prod')).toEqual(ambiguous);
+  expect((await status('old prod')).stdout).toContain(old.address);
+});
+
+it('a command and the page of a running up do not share an unlock', async () => {
+  const { address } = await startStandalone('app');
+  const desktop = await Desktop.start({ connect: address, name: 'shop', safeMode: 'locked' });
+  const { url, token } = lockOf(desktop);
+  const asCommand = async (body?: object) => {
+    const headers = { authorization: `Bearer ${token}`, 'content-type': 'application/json' };
+    return (
+      await fetch(`${url}/api/guard`, {
+        headers,
+        ...(body && { method: 'POST', body: JSON.stringify(body) }),
+      })
+    ).json() as Promise<GuardView>;
+  };
+  const unlock = { action: 'unlock', name: (await asCommand()).connection, reason: 'a planned change' };
+  expect(await asCommand(unlock)).toMatchObject({ unlockedUntilMs: expect.any(Number) });
+  expect(await desktop.ask('/guard')).toMatchObject({ unlockedUntilMs: null });
+  await asCommand({ action: 'lock' });
+  expect(await desktop.ask('/guard', unlock)).toMatchObject({ unlockedUntilMs: expect.any(Number) });
+  const flags = ['--ensemble', 'shop', '--data', desktop.dataDir, '--write'];
+  expect([(await importing(...flags)).code, await hasKey(address)]).toEqual([1, false]);
+  await desktop.ask('/guard', { action: 'lock' });
+  expect([(await importing(...flags, '--unlock', 'a planned change')).code, await hasKey(address)]).toEqual([
+    0,
+    true,
+  ]);
 });

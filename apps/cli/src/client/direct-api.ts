@@ -42,6 +42,10 @@ export async function connectDirectly(
   const up = await findInUp(dataDir, { connection: factsOf(external.clients, settingsOf(external)) });
   if (up?.address) return (await import('./http-api.ts')).httpApi(up.address, signal, stack);
   const isReading = access === 'read' || access === 'observe';
+  if (up !== null && !isReading && external.clients.tunnel?.kind === 'kube')
+    throw new StartError(
+      `${dataDir} is in use by the dashboard at ${up.url}, which may be connected to another Kubernetes cluster. Name its ensemble with only --ensemble NAME, or choose another directory with --data`,
+    );
   if (up !== null && !isReading)
     throw new StartError(
       `${dataDir} is in use by the dashboard at ${up.url}, which ${DIFFERENCES[up.differs ?? 'servers']}. Use the same connection as the dashboard, or choose another directory with --data`,

@@ -4,7 +4,7 @@ import { FaultError } from '@vivarium/server';
 import { adviceOf } from './confirm-by-flags.ts';
 
 /** The next step in a terminal, where it differs from that on the page. */
-function nextStepOf({ code, about, details = {}, confirmations = [], next }: Fault): string {
+function nextStepOf({ code, details = {}, confirmations = [], next }: Fault): string {
   const advice = confirmations.flatMap((each) => adviceOf(each) ?? []);
   if (advice.length > 0) return advice.join(' ');
   switch (code) {
@@ -13,9 +13,9 @@ function nextStepOf({ code, about, details = {}, confirmations = [], next }: Fau
     case 'MASK_NEEDED':
       return next.replace('vivarium.yaml', 'vivarium.yaml (or in the file given to --connect-config)');
     case 'ROOT_GUESSED':
-      if (about === '/')
+      if (details.root === '/')
         return "The file's paths start at /. List only paths below --target, or use relative names.";
-      return `The file's paths are below ${about}. Use that as --target, or remove it from the names in the file.`;
+      return `The file's paths are below ${details.root}. Use that as --target, or remove it from the names in the file.`;
     case 'BAD_UPLOAD':
       if (details.kind?.includes('PROFILE')) return 'Check --profile.';
       return /UTF8|^ENCODING$/.test(details.kind ?? '')

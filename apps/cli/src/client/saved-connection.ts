@@ -2,6 +2,22 @@ import { type ConnectionDescription, describeStored, savedFile, savedIn } from '
 import { UsageError } from '../flags/usage-error.ts';
 import type { Terminal } from '../terminal/terminal.ts';
 
+/**
+ * Rejects a word that is the title of one connection, and also the name or the title of another.
+ * @param isServed whether a running dashboard has an ensemble of that name
+ */
+export function checkUnambiguous(dataDir: string, word: string, isServed: boolean): void {
+  const all = savedIn(savedFile(dataDir));
+  const meant = all.filter(({ name, title }) => name === word || title.toLowerCase() === word.toLowerCase());
+  const choices = meant.map(({ name, title }) => `${name} (titled "${title}")`);
+  if (isServed && !meant.some(({ name }) => name === word))
+    choices.push("the running dashboard's own ensemble");
+  if (choices.length > 1)
+    throw new UsageError(
+      `--ensemble ${word}: may mean ${choices.join(' or ')}. Use a name or title that only one of them has, or --connect`,
+    );
+}
+
 /** Describes the connection that the dashboard has saved under this name or title. @throws UsageError, ConfigError */
 export function savedConnection(
   dataDir: string,
@@ -9,8 +25,8 @@ export function savedConnection(
   { streams }: Terminal,
 ): Promise<ConnectionDescription> {
   const all = savedIn(savedFile(dataDir));
-  const titled = all.filter(({ title }) => title === name);
-  const found = all.find((each) => each.name === name) ?? (titled.length === 1 ? titled[0] : undefined);
+  checkUnambiguous(dataDir, name, false);
+  const found = all.find((each) => each.name === name || each.title === name);
   if (found !== undefined) return describeStored(found, []);
   const advice = [
     all.length > 0

@@ -76,6 +76,8 @@ export async function targetOf(given: TargetValues, terminal: Terminal): Promise
     name === null
       ? null
       : (await (await import('../client/running-up.ts')).findInUp(dataDirOf(flags), { name }))?.address;
+  if (served)
+    (await import('../client/saved-connection.ts')).checkUnambiguous(dataDirOf(flags), served.ensemble, true);
   return served ?? { connection: await directOf(flags, terminal, ', with --url URL and --ensemble NAME') };
 }
 

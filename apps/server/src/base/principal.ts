@@ -34,6 +34,11 @@ export function isToken({ person }: Principal): boolean {
   return person?.id.startsWith('token:') === true;
 }
 
+/** Whether a command of the data directory's owner is asking. */
+export function isTerminal({ who }: Principal): boolean {
+  return who.startsWith('terminal:');
+}
+
 /**
  * Decides whether somebody has a right on an ensemble. For a write, the right must also cover `path` and its subtree.
  * `ensemble` is null for a right on the server itself. Every route and every write calls this function.

@@ -56,7 +56,10 @@ export function factsOf(clients: EnsembleClients, settings: readonly string[]): 
   const route =
     proxy === undefined || clients.tunnel !== null ? '' : ` (${addressKey(`${proxy.host}:${proxy.port}`)})`;
   return {
-    addresses: clients.addresses.map((address) => addressKey(address) + route),
+    // A context's name does not identify a cluster: k3s calls every context "default".
+    addresses: (clients.tunnel?.kind === 'kube' ? [] : clients.addresses).map(
+      (address) => addressKey(address) + route,
+    ),
     chroot: clients.chroot,
     credentials: hash('sha256', JSON.stringify(credentials)),
     settings: [...settings],

@@ -23,6 +23,10 @@ const faultDetails = Type.Object(
     /** BAD_UPLOAD: the line, which is 0 in an archive, and the cause of a syntax error. */
     line: Type.Optional(Type.Integer()),
     cause: Type.Optional(Type.String()),
+    /** ROOT_GUESSED: the common parent of the file's paths. */
+    root: Type.Optional(Type.String()),
+    /** For an import of several sources: the ID of the upload that was rejected. */
+    upload: Type.Optional(Type.String()),
     /** The words that fill the text of `kind`, such as a field and its limit, a file name or profiles. */
     values: Type.Optional(Type.Array(Type.String())),
   },

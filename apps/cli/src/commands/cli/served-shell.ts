@@ -1,4 +1,6 @@
 // `vivarium cli` with --url or a saved connection sends each line to the route of the Shell page.
+
+import { setTimeout as delay } from 'node:timers/promises';
 import {
   type Answers,
   answersTo,
@@ -37,6 +39,7 @@ const DIRECT_ONLY = [
   '-r',
   '-client-configuration',
 ];
+const SLOW_DOWN_MS = 250;
 const CUT = {
   lines: 'The output was cut, because it is too long. Use a smaller subtree, or "vivarium export".',
   time: 'The command was stopped, because it took too long. A write may have been applied in part.',
@@ -70,7 +73,7 @@ function quoted(word: string): string {
   );
 }
 
-class ServedShell {
+export class ServedShell {
   readonly #api: CommandApi;
   readonly #session: string;
   readonly #flags: CliLine['flags'];
@@ -166,6 +169,11 @@ class ServedShell {
       });
     } catch (error) {
       if (!(error instanceof FaultError)) throw error;
+      if (error.fault.code === 'SLOW_DOWN') {
+        // Later lines of a script may depend on this one.
+        await delay(SLOW_DOWN_MS, undefined, { signal: this.#terminal.catchStop() });
+        return this.#send(line, given);
+      }
       const { confirmations = [] } = error.fault;
       const added = confirmations.filter(({ code }) => !given.some((each) => each.code === code));
       const isConfirmed = added.length > 0 && confirmations.every((each) => this.#isGiven(each));

@@ -210,11 +210,11 @@ function explainRefusal(
     for (const each of findings.filter(({ code }) => !NOTES.includes(code)))
       notify(`Error: ${each.line === 0 ? `${each.about}: ` : label}${findingMeaning(each)}`);
   if (!(error instanceof FaultError)) return error;
-  const culprit = uploads.find(({ upload }) => upload === error.fault.about);
-  if (culprit !== undefined) return new StartError(culprit.label + refusalOf(error.fault).message);
-  const broken = uploads.slice(1).find(({ unreadable = 0 }) => unreadable > 0);
-  if (broken === undefined || error.fault.code !== 'BAD_UPLOAD') return error;
-  return new StartError(`${broken.source} has errors, so it cannot override another source. Fix them`);
+  const culprit = uploads.find(({ upload }) => upload === error.fault.details?.upload);
+  if (culprit === undefined) return error;
+  if (error.fault.code === 'BAD_UPLOAD' && culprit !== uploads[0])
+    return new StartError(`${culprit.source} has errors, so it cannot override another source. Fix them`);
+  return new StartError(culprit.label + refusalOf(error.fault).message);
 }
 
 async function makePreview(

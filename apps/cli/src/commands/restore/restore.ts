@@ -2,7 +2,7 @@ import { type CommandConnection, restoreFolder } from '@vivarium/server';
 import type { Input } from '../../flags/command.ts';
 import { firstGiven, znodePath } from '../../flags/flag.ts';
 import { sourceOf } from '../../flags/source-flags.ts';
-import { DIRECT_FLAGS, directTargetOf } from '../../flags/target-flags.ts';
+import { DIRECT_FLAGS, directTargetOf, namesEnsemble } from '../../flags/target-flags.ts';
 import { UsageError } from '../../flags/usage-error.ts';
 import type { Terminal } from '../../terminal/terminal.ts';
 import type { FLAGS } from './command.ts';
@@ -15,7 +15,7 @@ type Source = Omit<SubtreeOptions, 'path' | 'connection' | 'print' | 'confirm'>;
 
 export async function run({ flags, operands }: Input<typeof FLAGS>, terminal: Terminal): Promise<number> {
   // --ensemble chooses the source, so it must never name a saved connection as the target.
-  const { ensemble: _, subtree, ...others } = flags;
+  const { ensemble, subtree, ...others } = flags;
   const signal = terminal.catchStop();
   const source = { ...sourceOf(flags, operands), acceptsLoss: flags['accept-loss'], signal };
   const misplaced = firstGiven(
@@ -25,6 +25,11 @@ export async function run({ flags, operands }: Input<typeof FLAGS>, terminal: Te
   if (subtree === undefined && misplaced !== undefined)
     throw new UsageError(`--${misplaced} requires --subtree PATH; use --subtree / for the whole tree`);
   if (misplaced !== undefined) throw new UsageError(`--${misplaced} cannot be combined with --subtree`);
+  // Otherwise one ensemble's backup could be restored into the ensemble that a forgotten variable names.
+  if (subtree !== undefined && ensemble !== undefined && !namesEnsemble(others))
+    throw new UsageError(
+      '--ensemble selects only the source, so specify the ensemble with --connect, --connect-config or --kube',
+    );
   const restoring =
     subtree === undefined
       ? intoFolder(source, flags, terminal)

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { UNLOCKED_MS } from '@vivarium/contract';
-import { idOf, type Principal } from '../../base/principal.ts';
+import { idOf, isTerminal, type Principal } from '../../base/principal.ts';
 
 /** Interval at which running unlocks are compared with the clocks, and the difference that is ignored, ms. */
 const CHECK_MS = 1_000;
@@ -24,7 +24,7 @@ interface ActiveUnlock {
 }
 
 export interface UnlocksOptions {
-  /** Whether unlocking writes applies only to the user who unlocked them. If false, it applies to all users. */
+  /** Whether unlocking writes applies only to the user who unlocked them. If false, it applies to all pages. */
   readonly isPersonal: () => boolean;
   readonly wallMs: () => number;
   /** Called when an unlock expires, or when its end has moved because the clock was set back. */
@@ -94,7 +94,8 @@ export class UnlockTracker {
   }
 
   #ownerOf(caller: Requester): string {
-    return caller === undefined || !this.#options.isPersonal() ? '' : idOf(caller);
+    // A command beside `vivarium up` must neither use the page's unlock nor unlock the page.
+    return caller !== undefined && (this.#options.isPersonal() || isTerminal(caller)) ? idOf(caller) : '';
   }
 
   #forget(key: string): void {

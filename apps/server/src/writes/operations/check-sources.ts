@@ -27,7 +27,7 @@ export async function checkSources(
       // Each root would move to the target by itself, so the same path in two sources would name different znodes.
       const isMoved = !isFolderFormat(head.source) && head.root !== '/' && !isWithin(head.root, target);
       if (!hasOneRoot && isMoved && ![undefined, body.confirmRoot].includes(head.guessedRoot))
-        throw apiError('ROOT_GUESSED', { about: head.root });
+        throw apiError('ROOT_GUESSED', { about: head.root, details: { root: head.root } });
       // An environment may have nothing to override.
       const nodes = index === 0 ? head.nodes : Math.max(1, head.nodes);
       if (body.prune === true)
@@ -37,7 +37,7 @@ export async function checkSources(
       if (failure !== undefined) throw badUpload(failure.code, { line: failure.line });
     } catch (error) {
       if (!(error instanceof FaultError) || ids.length === 1) throw error;
-      throw new FaultError({ about: id, ...error.fault });
+      throw new FaultError({ about: id, ...error.fault, details: { ...error.fault.details, upload: id } });
     }
   }
 }

@@ -16,7 +16,7 @@ export function checkPrunable(head: UploadHead, target: string, confirmedRoot: s
   if (!whole || isPartial !== false || hasNote('partial')) throw apiError('PRUNE_PARTIAL');
   const keepsPaths = !isFolderFormat(source) && target === root;
   if (guessedRoot !== undefined && confirmedRoot !== guessedRoot && !keepsPaths)
-    throw apiError('ROOT_GUESSED', { about: guessedRoot });
+    throw apiError('ROOT_GUESSED', { about: guessedRoot, details: { root: guessedRoot } });
 }
 
 /** Whether a file of this format can contain a znode with this name. */

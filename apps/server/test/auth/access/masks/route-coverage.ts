@@ -7,7 +7,7 @@ const REFUSED = {
   'A team of this test has no files, demo, saved connections, alerts or shared login.': [
     /^\w+ \/api\/files(\/(copy|report|repair|repair-plan))?$/,
     /^POST \/api\/demo\/(switch|pause|remove|scenario)$/,
-    /^POST \/api\/server\/ensembles\/(read|kube|kube\/login\/cancel|add|edit|switch|remove)$/,
+    /^POST \/api\/server\/ensembles\/(find|read|kube|kube\/login\/cancel|add|edit|switch|remove)$/,
     /^POST \/api\/(alerts\/test|backups\/schedule|identity)$/,
   ],
   'The ensemble must keep its leader, members and sessions.': [
