@@ -1,5 +1,6 @@
 import { hex64, OpCode } from '@vivarium/jute';
 import { EMPTY_VIEW, type SessionRecords } from '@vivarium/timeline';
+import { OwnSessions } from '../../src/source/connection/own-sessions.ts';
 import { parseCons } from '../../src/source/four-letter/parse-cons.ts';
 import { parseDump } from '../../src/source/four-letter/parse-dump.ts';
 import type { OwnedZnodes } from '../../src/source/sessions/ended-owners.ts';
@@ -30,6 +31,7 @@ export function endsBench(held: Readonly<Record<string, readonly string[]>> = {}
   } = setting;
   const listeners = new Map<'tap' | 'member' | 'cons' | 'dump', Listener>();
   const view = statusOf([member(1, { mode: 'standalone' })]);
+  const ownSessions = new OwnSessions();
   const source = {
     transactions: {
       history: null,
@@ -48,7 +50,12 @@ export function endsBench(held: Readonly<Record<string, readonly string[]>> = {}
       listen: (each: Listener) => listeners.set('cons', each),
       onDump: (each: Listener) => listeners.set('dump', each),
     },
-    writer: { clients: { hasOpened: (id: bigint) => id === own } },
+    writer: {
+      clients: {
+        hasOpened: (id: bigint) => id === own || ownSessions.has(id),
+        own: { sessions: ownSessions },
+      },
+    },
   };
   const added: SessionRecords[] = [];
   const addedOwners: OwnedZnodes[] = [];
@@ -73,6 +80,7 @@ export function endsBench(held: Readonly<Record<string, readonly string[]>> = {}
   };
   return {
     ends,
+    ownSessions,
     added,
     addedOwners,
     answer,

@@ -1,3 +1,5 @@
+import { hex64 } from '@vivarium/jute';
+import { clientExpiries } from '@vivarium/timeline';
 import { expect, it } from 'vitest';
 import type { LoggedEvent } from '../../src/history/activity/store/event-log.ts';
 import { sessionRecordsIn } from '../../src/history/activity/store/session-end-store.ts';
@@ -50,6 +52,33 @@ it('withdraws a lost session once it has turned out not to have expired', () => 
   ends.step();
   expect(ends.records.ends.map(({ atMs }) => atMs)).toEqual([2]);
 });
+
+it.each([
+  ['was closed', ['closed'], null, 2],
+  ['was closed at another member', ['disconnected'], 'closed', 2],
+  ['could not be closed', ['closed'], 'expires', 1],
+  ['was cut off', ['disconnected'], null, 1],
+] as const)(
+  'counts the clients’ expiries beside an own session that %s',
+  async (_title, states, outcome, count) => {
+    let nowMs = 10_000;
+    const answers = [0, 2].map((n) => ({ outcome: 'text', text: `zk_stale_sessions_expired\t${n}\n` }));
+    const mntr = () => answers[Number(nowMs > 10_000)];
+    const { ends, list, ownSessions } = endsBench({}, { wallMs: () => nowMs, mntr });
+    const follow = ownSessions.follower(30_000);
+    follow({ name: 'connected', sessionId: hex64(ID), timeoutMs: 30_000 } as never);
+    list([[ID, 35]]);
+    ends.step();
+    for (const name of states) follow({ name } as never);
+    const abandoned = { sessionId: hex64(ID), closeAt: async () => outcome };
+    if (outcome !== null) ownSessions.close(abandoned as never, [{ host: '10.0.0.1', port: 0 }]);
+    await ownSessions.stop();
+    nowMs = 45_000;
+    list([]);
+    ends.step();
+    expect(clientExpiries(ends.records.expiries, ends.records.ends)).toMatchObject([{ count }]);
+  },
+);
 
 it.each(['tap', 'member'] as const)('replaces a polled cause with that from the %s', (source) => {
   const bench = silentSession(1);

@@ -42,6 +42,8 @@ export interface SessionFoldOptions {
   readonly idPrefix: string;
   readonly stored: SessionRecords;
   readonly isOwn: (session: bigint, timeoutMs: number | null) => boolean;
+  /** Whether Vivarium has closed a session itself. Polling cannot tell that from an expiry. */
+  readonly wasClosed?: (session: bigint) => boolean;
 }
 
 export interface SessionReport {
@@ -263,7 +265,7 @@ export class SessionFold {
       const { session, evidence } = departure;
       const cause = this.#logged.delete(session)
         ? ({ how: 'expired', evidence: [...evidence, 'log'] } as const)
-        : ({ how: 'unknown' } as const);
+        : ({ how: this.#options.wasClosed?.(session) ? 'closed' : 'unknown' } as const);
       this.#waiting.set(session, { ...departure, ...cause });
     }
   }

@@ -48,6 +48,7 @@ export class OwnSessions {
   /** Oldest first. Ended sessions are kept too, because members list them until they expire. */
   readonly #opened = new Set<bigint>();
   readonly #unclosed = new Set<bigint>();
+  readonly #closed = new Set<bigint>();
   /** The sessions that have lost their connection, or that an earlier run has left. */
   readonly #losses = new Map<bigint, ExpiredSession>();
   readonly #abandoned = new Set<bigint>();
@@ -88,6 +89,11 @@ export class OwnSessions {
   /** @param id an unsigned session id */
   has(id: bigint): boolean {
     return this.#opened.has(id);
+  }
+
+  /** Whether a server has confirmed the close of a session, which therefore has not expired. */
+  wasClosed(id: bigint): boolean {
+    return this.#closed.has(id);
   }
 
   /** Returns the marked timeout to request instead of `wantedMs`. A server that changes it would remove the mark. */
@@ -179,6 +185,7 @@ export class OwnSessions {
     if (this.#opened.size > REMEMBERED_MAX && oldest !== undefined) {
       this.#opened.delete(oldest);
       this.#losses.delete(oldest);
+      this.#closed.delete(oldest);
     }
     if (this.#unclosed.has(id)) return;
     this.#unclosed.add(id);
@@ -186,11 +193,13 @@ export class OwnSessions {
   }
 
   #noteLost(id: bigint): void {
+    this.#closed.delete(id);
     const lost = this.#losses.get(id) ?? { id, atMs: this.wallMs() };
     this.#losses.set(id, this.#list(lost));
   }
 
   #noteClosed(id: bigint): void {
+    if (this.#opened.has(id)) this.#closed.add(id);
     this.#unlist(this.#losses.get(id));
     if (this.#unclosed.delete(id)) this.onUnclosed();
   }

@@ -90,7 +90,8 @@ export class SessionEnds {
     const isOwn = (session: bigint, timeoutMs: number | null): boolean =>
       this.#isOwn(session) || isOwnTimeout(timeoutMs);
     const { stored } = store;
-    this.#fold = new SessionFold({ idPrefix, stored, isOwn });
+    const wasClosed = (session: bigint): boolean => sources.writer.clients.own.sessions.wasClosed(session);
+    this.#fold = new SessionFold({ idPrefix, stored, isOwn, wasClosed });
     this.#owners.add(stored.ends, store.storedOwners);
     this.#lostEarlier = new Set(stored.ends.flatMap(({ lostId }) => (lostId ? BigInt(lostId) : [])));
     this.#blockedSinceMs = wallMs();

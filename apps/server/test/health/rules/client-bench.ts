@@ -149,7 +149,12 @@ export async function watch(
       dumps: async () => ends.answer('dump', answers.dump),
       fourLetter: { askAll, isBlocked: () => true, probeWhitelist: () => undefined, lineFor: () => 'cons' },
     },
-    writer: { clients: { hasOpened: () => false, own: { sessions: { expired, settleLost: () => {} } } } },
+    writer: {
+      clients: {
+        hasOpened: () => false,
+        own: { sessions: { expired, settleLost: () => {}, wasClosed: () => false } },
+      },
+    },
     transactions: { maxBufferBytes: null, listen },
   };
   const deps = {

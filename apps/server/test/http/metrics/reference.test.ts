@@ -53,7 +53,7 @@ const NOTES: Readonly<Record<string, string>> = {
   vivarium_write_downtime_seconds_total:
     'An outage that was not measured adds its shortest possible length, and time in which the ensemble was not observed adds nothing.',
   vivarium_expired_sessions_total:
-    'It needs the `mntr` metrics of ZooKeeper 3.6 or later, or the tap. An expiration is added about 30 s after it is recorded.',
+    'It needs the `mntr` metrics of ZooKeeper 3.6 or later, or the tap. An expiration is added about 30 s after it is recorded. Without the tap, it is a lower bound. It can miss expirations around a change of leader, and those that coincide with the end of a session that Vivarium lost or that another Vivarium process had opened.',
   vivarium_last_failover_timestamp_seconds:
     'It survives a restart of Vivarium, and is absent if none is recorded. An election that Vivarium did not see has its latest possible time.',
   vivarium_config_ok: 'It is served only on the unauthenticated port.',

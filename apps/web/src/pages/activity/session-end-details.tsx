@@ -37,7 +37,9 @@ export function SessionEndDetails({ entry }: { readonly entry: SessionEndEntry }
           </Fact>
         )}
         <ClientFacts client={client} isLast={count !== undefined} />
-        {leaderCount === undefined ? null : <Fact name={t('leaderCount')}>{formatCount(leaderCount)}</Fact>}
+        {leaderCount === undefined ? null : (
+          <Fact name={t('leaderCount')}>{t('ends.atLeast', { text: formatCount(leaderCount) })}</Fact>
+        )}
       </Facts>
       {how === 'unknown' || entry.wasSilent ? (
         <>

@@ -21,7 +21,7 @@ import { boundTimes } from '../failover/start-text.ts';
 import { capitalize } from '../i18n/capitalize.ts';
 import { formatElapsed, formatTime } from '../i18n/format.ts';
 import type { Explain, Translate, UiLanguage } from '../i18n/language.ts';
-import { spanText } from '../i18n/span-text.ts';
+import { spanLimitText, spanText } from '../i18n/span-text.ts';
 import { displayPath, escapeInvisible, shortPath } from '../path.ts';
 import type { Shorten } from '../short-names.ts';
 import type { ActivityTranslate } from './en.ts';
@@ -124,7 +124,7 @@ export function entryLine(entry: SingleEntry, texts: EntryTexts): EntryLine {
   if (entry.kind === 'write' || entry.kind === 'gap') return line;
   const { count = 1, atMs, firstAtMs = atMs } = entry;
   if (count === 1) return line;
-  const span = spanText(Math.max(1_000, atMs - firstAtMs), texts.at);
+  const span = spanLimitText(atMs - firstAtMs, texts.at);
   const often =
     entry.kind === 'znode' && entry.isBelow
       ? texts.at('within', { span })

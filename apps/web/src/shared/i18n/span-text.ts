@@ -29,3 +29,9 @@ export function spanText(ms: number, t: (key: keyof typeof SPAN_EN, fill: Fill) 
   for (const [key, n] of rest.slice(first, first + 2)) if (n > 0) parts.push(t(key, { n }));
   return parts.join(' ');
 }
+
+/** Formats a duration that is stated as a limit, as in "within 2 s". It is rounded up to the last unit that is shown. */
+export function spanLimitText(ms: number, t: Parameters<typeof spanText>[1]): string {
+  const unitMs = ms > 86_400_000 ? 3_600_000 : ms > 3_600_000 ? 60_000 : 1_000;
+  return spanText(Math.max(1, Math.ceil(ms / unitMs)) * unitMs, t);
+}

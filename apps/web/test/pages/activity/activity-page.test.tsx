@@ -114,7 +114,7 @@ it.each<[Partial<SessionEndEntry>, RegExp]>([
   [{ how: 'expired', wasSilent: true }, /was removed; its session expiredsession/],
   [
     { how: 'unknown', count: 2_000, removed: 0, paths: [], endedAfterMs: 1, leaderCount: 2_000 },
-    /2,000 sessions ended · after .* · the leader counted 2,000 expiries around that time/,
+    /2,000 sessions ended · after .* · the leader counted at least 2,000 expiries around that time/,
   ],
   [{ count: 3, removed: 3 }, /\d\/registry\/pay-2 and at least 2 other ephemeral znodes were removed/],
   [

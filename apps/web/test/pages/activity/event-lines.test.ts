@@ -47,6 +47,17 @@ it.each([
 });
 
 it.each([
+  [1, 'within 1 s'],
+  [1_981, 'within 2 s'],
+  [59_001, 'within 1 min'],
+  [3_601_000, 'within 1 h 1 min'],
+  [86_401_000, 'within 1 d 1 h'],
+])('never states a limit below the %i ms that changes took', (atMs, detail) => {
+  const facts = { op: null, path: '/queue', isBelow: true };
+  expect(wordsOf({ kind: 'znode', count: 3, firstAtMs: 0, atMs, ...facts })[1]).toBe(detail);
+});
+
+it.each([
   ['goAlone', '/$&', 'Job on /$& started without approval'],
   ['approve', '/', 'Job on / approved'],
   ['unlock', '', 'Writes unlocked'],

@@ -114,7 +114,7 @@ export const en = {
   'removed.exact': ({ n }) => `\0 and ${others(n)} were removed`,
   'removed.atLeast': ({ n }) => `\0 and at least ${others(n)} were removed`,
   'removed.below': ({ n }) => `${formatInteger(n)} or more ephemeral znodes under \0 were removed`,
-  expiries: ({ n }) => `The leader counted ${plural(n, 'expired session', 'expired sessions')}`,
+  expiries: ({ n }) => `The leader counted at least ${plural(n, 'expired session', 'expired sessions')}`,
   'ends.atLeast': ({ text }) => `At least ${text}`,
   'end.expired': ({ text }) => `${text}; its session expired`,
   'end.closed': ({ text }) => `${text}; its client closed the session`,
@@ -152,7 +152,8 @@ export const en = {
   cause: 'Cause',
   'cause.unknown': 'Unknown. ZooKeeper does not report whether a session was closed or expired.',
   'cause.silent': 'Vivarium saw an open connection without heartbeats, and no session after its deadline.',
-  'ends.counted': ({ n }) => `the leader counted ${plural(n, 'expiry', 'expiries')} around that time`,
+  'ends.counted': ({ n }) =>
+    `the leader counted at least ${plural(n, 'expiry', 'expiries')} around that time`,
   'ends.since': ({ time }) => `after ${time}`,
   'time.after': 'Ended after',
   leaderCount: 'Expiries counted by the leader',

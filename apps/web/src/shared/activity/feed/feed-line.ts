@@ -9,7 +9,7 @@ import {
 } from '@vivarium/contract';
 import { authorName } from '../../i18n/author-name.ts';
 import { formatCount, formatIsoDate, formatShortStamp, formatTime } from '../../i18n/format.ts';
-import { spanText } from '../../i18n/span-text.ts';
+import { spanLimitText, spanText } from '../../i18n/span-text.ts';
 import { displayPath, shortPath } from '../../path.ts';
 import { clientName, type EntryLine, type EntryTexts, entryLine, sessionIdOf } from '../entry-line.ts';
 import { useEntryTexts } from '../use-entry-texts.ts';
@@ -98,7 +98,7 @@ function removalLine(entry: SessionEndEntry, texts: FeedTexts): FeedLine {
     .filter((effect) => effect.kind === 'event' && SUCCESSIONS.includes(effect.facts.what))
     .map((effect) => sentenceOf(entryLine(effect, texts)));
   if (count > 1 || removed === 0 || entry.isAtLeast) {
-    const span = spanText(Math.max(1_000, entry.atMs - firstAtMs), texts.at);
+    const span = spanLimitText(entry.atMs - firstAtMs, texts.at);
     const named = changes
       .filter(({ what }) => what !== 'left')
       .map((effect) => entryLine(effect, texts).text);
@@ -172,7 +172,7 @@ function groupLine(entry: ZnodeEntry, group: ChangeGroup, texts: FeedTexts): Fee
   const details = [
     breakdown && feed('sum.both', countsText(total, isPartial)),
     growth,
-    total.all > 1 && at('within', { span: spanText(Math.max(1_000, spanMs), at) }),
+    total.all > 1 && at('within', { span: spanLimitText(spanMs, at) }),
     spanMs >= RATE_MIN_MS && !isPartial && total.all >= 10 && feed('rate.average', rate),
   ];
   return { ...line, text: totals(shapeFor(total)), detail: details.filter(Boolean).join(' · '), origin: '' };
