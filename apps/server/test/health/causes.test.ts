@@ -53,6 +53,15 @@ describe('a cause', () => {
     expect(findings[1]).not.toHaveProperty('procedure');
   });
 
+  it.each([
+    [5_000, ['member-pauses zk-1', '  stalled-writes pause']],
+    [9_000, ['member-pauses zk-1', 'stalled-writes pause']],
+  ])('does not begin after its symptom has ended: %i ms', (fromMs, ids) => {
+    const pause = staged('stalled-writes', undefined, { key: 'pause', period: { fromMs: 0, toMs: 7_000 } });
+    const freeze = staged('member-pauses', 1, { period: { fromMs, toMs: 30_000 } });
+    expect(outline([freeze, pause]).toSorted()).toEqual(ids.toSorted());
+  });
+
   it('of a failing audit log is the dashboard’s disk only if that is full', () => {
     const beside = (level: 'now' | 'soon') =>
       outline([staged('audit'), staged('dashboard-disk', undefined, { level })]);

@@ -114,10 +114,10 @@ function reaches(
   // These two causes are found from the expiry itself, so they are never dated before it.
   const isOfExpiry = ['timeout-capped', 'session-expired'].includes(cause.finding.rule);
   if (isAmong(symptom, EXPIRIES, scope) && !isOfExpiry && symptom.sinceMs < cause.sinceMs) return false;
-  if (scope === 'period') {
-    const [a, b] = [cause.found.period, symptom.found.period];
-    return a !== undefined && b !== undefined && a.fromMs <= b.toMs && b.fromMs <= a.toMs;
-  }
+  const [a, b] = [cause.found.period, symptom.found.period];
+  // A cause does not begin after its symptom has ended.
+  if (a !== undefined && b !== undefined && a.fromMs > b.toMs) return false;
+  if (scope === 'period') return a !== undefined && b !== undefined && b.fromMs <= a.toMs;
   if (scope === 'ensemble' || scope === 'quorum') return true;
   if (subject.kind === 'ensemble' && cause.found.isSummary !== true && membersOut !== 1) return false;
   const names = cause.found.someOf?.names ?? namesOf(subject);
