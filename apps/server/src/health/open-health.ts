@@ -126,7 +126,11 @@ function maintenanceStateReader(store: MaintenanceStore, firing: () => AlertView
   return () => {
     const { windows, active } = store;
     if (windows.length === 0) return last;
-    const alerting = firing().map(({ rule, about }) => (about === null ? rule : `${rule} ${about}`));
+    const alerting = firing().map(({ rule, about, level, sinceMs }) => ({
+      id: about === null ? rule : `${rule} ${about}`,
+      level,
+      sinceMs,
+    }));
     const next = { windows, active, alerting };
     if (!isSameData(next, last)) last = next;
     return last;

@@ -11,6 +11,7 @@ import { memoizedLast } from '../../base/memoized.ts';
 import { type HealthCheck, type RuleResult, sendsAlerts } from '../engine/checks.ts';
 import { type GapIdentity, isUnobservable } from '../engine/is-unobservable.ts';
 import { isWorse, worstFirst } from '../engine/levels.ts';
+import { canWindowMute } from '../maintenance/coverage.ts';
 import { alertOf } from '../rule-settings.ts';
 import { withEarlierLabels } from './label-sets.ts';
 import { localize } from './localize.ts';
@@ -55,6 +56,8 @@ interface Alert extends Pick<AlertView, 'rule' | 'about'> {
   sentWithCauseMs?: number;
   /** The start of the recorded outage that its finding describes, if it describes one. */
   eventMs?: number | undefined;
+  /** The start of its finding, if an earlier run saw that. The delay counts from then. */
+  continuedMs?: number | undefined;
   /** Whether a message has reported the failure itself, and not only that its subject is not observed. */
   hasReportedFailure?: boolean;
 }
@@ -76,10 +79,11 @@ interface AlertDraft extends Required<Pick<AlertView, 'value' | 'text'>> {
 
 /** Decides which messages the findings need. It takes the time from `HealthView.checkedAtMs`. */
 export class Notifier {
-  readonly #cycle = new LifeCycle<Alert>(({ value: { rule, sent } }) => {
+  readonly #cycle = new LifeCycle<Alert>(({ value: { rule, sent, continuedMs } }) => {
     const result = this.#results.get(rule);
     return {
       forMs: result?.alertAfterMs ?? Infinity,
+      datedMs: continuedMs,
       resolveAfterMs: sent && result && alertOf(result.rule).resolveAfterMs,
     };
   });
@@ -88,6 +92,7 @@ export class Notifier {
     (results: readonly RuleResult[]) => new Map(results.map((each) => [alertOf(each.rule).name, each])),
   );
   #findings: readonly Finding[] = [];
+  #startedMs: number | undefined;
 
   /** @param firing the alerts that were firing before the dashboard restarted */
   constructor(firing: readonly SentAlert[] = []) {
@@ -125,6 +130,7 @@ export class Notifier {
   ): AlertChange[] {
     this.#results = this.#byAlertName(results);
     this.#findings = findings;
+    this.#startedMs ??= nowMs;
     const open = results.flatMap((result) =>
       result.checks.flatMap((check) => this.#note(result, check, nowMs)),
     );
@@ -150,6 +156,9 @@ export class Notifier {
     const isAged = lapsesAtMs !== undefined && alert.sent !== undefined && result.alertAfterMs !== null;
     if (check.isUnconfirmed || !(isAged || sendsAlerts(result, level))) return [];
     Object.assign(alert, { result, finding, lapsesAtMs, eventMs: found.period?.fromMs });
+    // An alert that a window holds back is not stored, but the start of its finding is.
+    const isContinued = canWindowMute(result.rule.id) && check.sinceMs < (this.#startedMs ?? nowMs);
+    alert.continuedMs = isContinued ? check.sinceMs : undefined;
     if (finding?.mute && alert.sent?.units && units.length > 0) {
       // An alert about units that escaped a mute ends with these units.
       alert.sent = { ...alert.sent, units: among(alert.sent.units, units) };

@@ -1,12 +1,15 @@
-import type { MaintenanceWindow } from '@vivarium/contract';
+import type { AlertView, MaintenanceWindow } from '@vivarium/contract';
 import type { Collector } from '../engine/collector.ts';
+
+/** A firing alert, with the ID of its finding. */
+type FiringAlert = Pick<AlertView, 'level' | 'sinceMs'> & { readonly id: string };
 
 export interface MaintenanceState {
   /** Active and ended windows, newest first. */
   readonly windows: readonly MaintenanceWindow[];
   readonly active: readonly MaintenanceWindow[];
-  /** IDs of the findings whose alerts are firing. No window covers them. */
-  readonly alerting: readonly string[];
+  /** No window mutes the findings of these alerts. */
+  readonly alerting: readonly FiringAlert[];
 }
 
 export const NO_MAINTENANCE: MaintenanceState = { windows: [], active: [], alerting: [] };
@@ -23,5 +26,5 @@ export const maintenance: Collector<MaintenanceState> = {
 
 /** Returns the windows whose events a finding may leave out. A firing alert must not resolve because of a window. */
 export function windowsFor(id: string, { windows, alerting } = NO_MAINTENANCE): readonly MaintenanceWindow[] {
-  return alerting.includes(id) ? [] : windows;
+  return alerting.some((each) => each.id === id) ? [] : windows;
 }

@@ -18,13 +18,17 @@ const MUTED_RULES: readonly string[] = ['member-silent', 'not-serving', 'lag', '
 /** Prometheus may be alerting about a problem of this age, whatever the delay of Vivarium's own alert is, ms. */
 const ALERTED_AFTER_MS = MINUTE_MS;
 
+export function canWindowMute(rule: string): boolean {
+  return MUTED_RULES.includes(rule);
+}
+
 /** Returns the mute that a window gives to a failed check. A problem that had an alert before the window keeps it. */
 export function maintenanceMuteOf(
   { windows, active, alerting }: MaintenanceState,
   rule: string,
   { id, sinceMs, found: { subject } }: Pick<HealthCheck, 'id' | 'sinceMs' | 'found'>,
 ): MuteView | null {
-  if (!MUTED_RULES.includes(rule) || alerting.includes(id)) return null;
+  if (!canWindowMute(rule) || alerting.some((each) => each.id === id)) return null;
   const member: WindowSubject =
     subject.label === undefined ? null : { name: subject.label, address: subject.name };
   const [window] = active.filter((each) => isWindowOf(each, member)).sort((a, b) => b.untilMs - a.untilMs);

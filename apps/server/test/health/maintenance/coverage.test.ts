@@ -45,6 +45,25 @@ describe.each(PROBLEMS)('%s in a maintenance window', (rule, problem) => {
     expect(bench.until(900, problem).messages).toEqual([`600 ${rule} zk-2 fires`]);
   });
 
+  it.each([
+    [80, 100],
+    [120, 120],
+  ])('keeps its start if Vivarium is back at %i s, and alerts at %i s', (backS, alertS) => {
+    const bench = new WindowBench(windowOf('zk-2', 0, 100)).until(10).until(70, problem).restartAt(backS);
+    expect(bench.until(300, problem).messages).toEqual([`${alertS} ${rule} zk-2 fires`]);
+    expect(bench.firing).toMatchObject([{ sinceMs: 10_000 }]);
+  });
+
+  it('waits for the rest of its delay after a restart of Vivarium', () => {
+    const bench = new WindowBench().until(40, problem).restartAt(45);
+    expect(bench.until(300, problem).messages).toEqual([`60 ${rule} zk-2 fires`]);
+  });
+
+  it('still counts as older than the window after a restart of Vivarium', () => {
+    const bench = new WindowBench(windowOf('zk-2', 70, 600)).until(50, problem).restartAt(80);
+    expect(bench.until(300, problem).messages).toEqual([`80 ${rule} zk-2 fires`]);
+  });
+
   it('stays muted in a window that extends the first', () => {
     const bench = new WindowBench(windowOf('zk-2', 300, 800), windowOf(null, 0, 300));
     expect(bench.until(900, problem).messages).toEqual([`800 ${rule} zk-2 fires`]);
@@ -97,6 +116,36 @@ describe('leader-changes', () => {
       expect(messagesOf(new WindowBench(windowOf(null, 0, 600)), lost)).toEqual(['55 leader-changes fires']);
     },
   );
+
+  it('leaves out a planned election while the alert fires', () => {
+    const mixed = [electionOf(10, 1), electionOf(110, 2), electionOf(210, 3), electionOf(310, 1)];
+    const bench = new WindowBench(windowOf(null, 200, 250)).until(500, { failovers: mixed });
+    expect(bench.view?.findings).toMatchObject([{ value: 3 }]);
+    expect(bench.firing).toMatchObject([{ value: 3 }]);
+    expect(bench.until(900, { failovers: mixed }).messages).toEqual([
+      '315 leader-changes fires',
+      '670 leader-changes ends',
+    ]);
+  });
+
+  it('leaves out the elections of a later window while the others exceed the limit', () => {
+    const bench = new WindowBench(windowOf(null, 100, 200));
+    bench.until(500, { failovers: [...failovers, electionOf(110, 1)] });
+    expect(bench.view?.findings).toMatchObject([{ value: 3 }]);
+  });
+
+  it('does not raise the level of a firing alert for elections inside a window', () => {
+    const handedOver = failovers.map((each) => ({
+      ...each,
+      cause: { ...each.cause, kind: 'handedOver' as const },
+    }));
+    const planned = [300, 320, 340].map((atS) => electionOf(atS, 1));
+    const bench = new WindowBench(windowOf(null, 250, 400)).until(800, {
+      failovers: [...handedOver, ...planned],
+    });
+    expect(bench.firing).toMatchObject([{ level: 'soon' }]);
+    expect(bench.messages).toEqual(['55 leader-changes fires']);
+  });
 
   it('does not resolve a firing alert while the elections continue inside a window', () => {
     const endless = Array.from({ length: 12 }, (_, index) => electionOf(10 + 100 * index, 1));

@@ -1,4 +1,10 @@
-import type { FailoverSummary, HealthView, MaintenanceWindow, MemberView } from '@vivarium/contract';
+import type {
+  AlertView,
+  FailoverSummary,
+  HealthView,
+  MaintenanceWindow,
+  MemberView,
+} from '@vivarium/contract';
 import { Notifier } from '../../../src/health/alerts/notifier.ts';
 import { CheckRunner } from '../../../src/health/engine/checks.ts';
 import type { Collector, Reading } from '../../../src/health/engine/collector.ts';
@@ -71,6 +77,19 @@ export class WindowBench {
     return this;
   }
 
+  /** Keeps the starts of the findings too, as after a short stop. */
+  restartAt(atS: number): this {
+    const { starts } = this.#checks;
+    this.restart();
+    this.#checks = new CheckRunner(SETTINGS, Infinity, starts);
+    this.#nowS = atS;
+    return this;
+  }
+
+  get firing(): AlertView[] {
+    return this.#notifier.firing.map(({ alert }) => alert);
+  }
+
   until(untilS: number, moment: Moment = {}): this {
     for (; this.#nowS < untilS; this.#nowS += 5) this.#step(moment, this.#nowS * 1_000);
     return this;
@@ -81,7 +100,11 @@ export class WindowBench {
     const maintenance: MaintenanceState = {
       windows,
       active: windows.filter(({ untilMs }) => nowMs < untilMs),
-      alerting: this.#notifier.firing.map(({ alert }) => `${alert.rule} ${alert.about ?? ''}`.trim()),
+      alerting: this.firing.map(({ rule, about, level, sinceMs }) => ({
+        id: `${rule} ${about ?? ''}`.trim(),
+        level,
+        sinceMs,
+      })),
     };
     const members = [1, 2, 3].map((id) =>
       member(id, { ...(id === 2 && second), ...(down.includes(id) && DOWN) }),

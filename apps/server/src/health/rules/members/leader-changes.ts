@@ -1,9 +1,9 @@
-import { type FailoverCause, windowOfElection } from '@vivarium/contract';
+import { type FailoverCause, type MaintenanceWindow, windowOfElection } from '@vivarium/contract';
 import { isAnswering, isElection, seenCause, stateName } from '@vivarium/timeline';
 import { LAST_ERRORS } from '../../engine/diagnostic-command.ts';
 import { defineRule } from '../../engine/rule.ts';
 import { aboutEnsemble } from '../../engine/subjects.ts';
-import { maintenance, windowsFor } from '../../facts/maintenance.ts';
+import { maintenance, NO_MAINTENANCE } from '../../facts/maintenance.ts';
 import { missedElections, outages } from '../../facts/outages.ts';
 import { status, unansweredGaps } from '../../facts/status.ts';
 import type { CauseCount } from './en.ts';
@@ -50,16 +50,25 @@ export const leaderChanges = defineRule({
       context.isBefore(startedAtMs + WINDOW_MS),
     );
     // Ignore maintenance and actions taken through Vivarium, because they do not show that the ensemble is unstable.
-    const windows = windowsFor('leader-changes', facts.maintenance);
-    const counted = changes.filter(
-      (each) => windows.length === 0 || !windowOfElection(windows, each, each.endedAtMs ?? context.nowMs),
-    );
-    const causes = counted.map(({ cause }) => seenCause(cause)).filter((cause) => cause !== 'deliberate');
+    const outside = (windows: readonly MaintenanceWindow[]): FailoverCause[] =>
+      changes
+        .filter(
+          (each) => windows.length === 0 || !windowOfElection(windows, each, each.endedAtMs ?? context.nowMs),
+        )
+        .map(({ cause }) => cause)
+        .filter((cause) => seenCause(cause) !== 'deliberate');
+    const { windows: all, alerting } = facts.maintenance ?? NO_MAINTENANCE;
+    const alert = alerting.find(({ id }) => id === 'leader-changes');
+    const uncovered = outside(all);
+    // A window must not resolve an alert that fired before it. Its elections keep that alert, but never raise its level.
+    const isKept = alert !== undefined && uncovered.length <= limit;
+    const counted = isKept ? outside(all.filter(({ atMs }) => atMs < alert.sinceMs)) : uncovered;
+    const causes = counted.map((cause) => seenCause(cause)).filter((cause) => cause !== 'deliberate');
     const counts = [...new Set(causes)].map(
       (cause): CauseCount => [cause, causes.filter((each) => each === cause).length],
     );
     const value = causes.length;
-    const unplanned = counted.filter(({ cause }) => !mayBePlanned(cause));
+    const unplanned = counted.filter((cause) => !mayBePlanned(cause));
     if (value > limit)
       return {
         findings: [
@@ -67,7 +76,7 @@ export const leaderChanges = defineRule({
             ...aboutEnsemble(members),
             link: { page: 'failover', search: {} },
             value,
-            level: unplanned.length > limit ? 'now' : 'soon',
+            level: unplanned.length > limit && (!isKept || alert.level === 'now') ? 'now' : 'soon',
             texts: localize((t) => t.leaderChanges.found(value, limit, counts)),
           },
         ],
