@@ -29,6 +29,7 @@ import { timeOfElection, timeOfOutage } from './incident-time.ts';
 import { laterOutageMs } from './outages.ts';
 import { type OpenedRecording, PageTools } from './page-tools.tsx';
 import { phaseStep } from './phase-step.ts';
+import { usePlannedText } from './planned-mark.tsx';
 import { ReplayBar } from './replay-bar.tsx';
 import { timeAxis } from './time-axis.ts';
 import { usePlayerKeys } from './use-player-keys.ts';
@@ -132,15 +133,21 @@ export function FailoverView(props: FailoverViewProps) {
   const others = ensemble.failovers.filter(({ id }) => fileName !== undefined || id !== summary?.id);
   // A file has no activity, and the first election of an ensemble interrupts nothing.
   const election = fileName === undefined && summary?.cause.kind !== 'started' ? view : undefined;
+  const plannedElection = usePlannedText(election?.summary);
+  const plannedOutage = usePlannedText(outage);
   const incident = outage
-    ? { time: timeOfOutage(outage), description: describeOutage(outage, t, tFailover) }
+    ? { time: timeOfOutage(outage), description: describeOutage(outage, plannedOutage, t, tFailover) }
     : election && {
         time: timeOfElection(election.summary),
-        description: describeElection(election, steps, laterMs, t, tFailover),
+        description: describeElection(election, steps, laterMs, plannedElection, t, tFailover),
       };
   return (
     <>
-      <FailoverHeading {...{ view, isLive, soFar }} isOutdated={isOutdated || laterMs !== null}>
+      <FailoverHeading
+        {...{ view, isLive, soFar }}
+        planned={plannedElection}
+        isOutdated={isOutdated || laterMs !== null}
+      >
         {incident && <CopyIncident label={ensemble.label} {...incident} />}
         <PageTools {...{ ensemble, view, onOpen, onLive, onPartition }} />
       </FailoverHeading>

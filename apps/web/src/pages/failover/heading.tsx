@@ -30,12 +30,14 @@ interface HeadingProps {
   readonly isOutdated: boolean;
   /** Length of an outage that still lasts. */
   readonly soFar: string | null;
+  /** The mark of an election inside a maintenance window; otherwise empty. */
+  readonly planned: string;
   /** The page's tools. */
   readonly children: ReactNode;
 }
 
 /** Sums up a chosen election. The live page tells the present, and a recent election only while all members serve. */
-export function FailoverHeading({ view, isLive, isOutdated, soFar, children }: HeadingProps) {
+export function FailoverHeading({ view, isLive, isOutdated, soFar, planned, children }: HeadingProps) {
   const t = useTranslate();
   const tFailover = useFailoverTexts();
   const unanswered = useStream(({ ensemble, link }) =>
@@ -64,6 +66,7 @@ export function FailoverHeading({ view, isLive, isOutdated, soFar, children }: H
       {reported && isLive ? whenText(reported, tFailover) : null}
       {what}
       {took === null ? null : tFailover('heading.outage', { took })}
+      {reported ? planned : null}
     </Heading>
   );
 }

@@ -30,6 +30,7 @@ export function describeElection(
   view: FailoverView,
   steps: readonly ElectionStep[],
   laterOutageMs: number | null,
+  planned: string,
   t: FeedTexts['t'],
   tFailover: FailoverTranslate,
 ): IncidentDescription {
@@ -43,7 +44,7 @@ export function describeElection(
       return time + text;
     });
   return {
-    summary: what + (took === null ? '' : tFailover('heading.outage', { took })),
+    summary: what + (took === null ? '' : tFailover('heading.outage', { took })) + planned,
     timeline,
     laterOutageMs,
   };
@@ -51,11 +52,16 @@ export function describeElection(
 
 export function describeOutage(
   outage: MemberOutage,
+  planned: string,
   t: FeedTexts['t'],
   tFailover: FailoverTranslate,
 ): IncidentDescription {
   const { text, detail } = outageRow(outage, { t, tFailover });
-  return { summary: detail === '' ? text : `${text} · ${detail}`, timeline: [], laterOutageMs: null };
+  return {
+    summary: (detail === '' ? text : `${text} · ${detail}`) + planned,
+    timeline: [],
+    laterOutageMs: null,
+  };
 }
 
 /** Writes an incident for a ticket or a chat: the summary, the timeline, what happened to the clients, and a link. */

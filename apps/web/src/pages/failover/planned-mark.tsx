@@ -6,26 +6,29 @@ import { escapeInvisible } from '../../shared/path.ts';
 import { useClockValue } from '../../shared/stores/clock.ts';
 import { useFailoverTexts } from './en.ts';
 
-/** Follows the description of an election or an outage that lies inside a maintenance window. */
-export function PlannedMark({ record }: { readonly record: FailoverSummary | MemberOutage }) {
+type Described = FailoverSummary | MemberOutage;
+
+/** Returns the words that follow the description of a record inside a maintenance window; empty for any other. */
+export function usePlannedText(record: Described | undefined): string {
   const t = useFailoverTexts();
   const { data } = useQuery(maintenanceQuery(useActiveWindows()));
   const windows = data === undefined ? [] : [...data.active, ...data.ended];
-  const window = useClockValue((nowMs) =>
-    'cause' in record
-      ? windowOfElection(windows, record, nowMs)
-      : windowAround(
-          windows,
-          { name: record.name, address: record.name },
-          record.sinceMs,
-          record.untilMs ?? nowMs,
-        ),
-  );
-  if (window === undefined) return null;
+  const window = useClockValue((nowMs) => {
+    if (record === undefined) return undefined;
+    if ('cause' in record) return windowOfElection(windows, record, nowMs);
+    const member = { name: record.name, address: record.name };
+    return windowAround(windows, member, record.sinceMs, record.untilMs ?? nowMs);
+  });
+  return window === undefined ? '' : ` · ${t('planned', { reason: escapeInvisible(window.reason) })}`;
+}
+
+/** Follows the description of an election or an outage that lies inside a maintenance window. */
+export function PlannedMark({ record }: { readonly record: Described }) {
+  const text = usePlannedText(record);
+  if (text === '') return null;
   return (
     <span className="label" data-testid="planned">
-      {' · '}
-      {t('planned', { reason: escapeInvisible(window.reason) })}
+      {text}
     </span>
   );
 }

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 
-import { fireEvent, screen } from '@testing-library/react';
-import type { ActivityEntry, OutageClients } from '@vivarium/contract';
+import { fireEvent, screen, within } from '@testing-library/react';
+import type { ActivityEntry, MaintenanceWindow, OutageClients } from '@vivarium/contract';
 import { beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { FailoverPage } from '../../../src/pages/failover/failover-page.tsx';
 import { PageBench, press, report, settle } from '../../page-bench.tsx';
@@ -24,8 +24,12 @@ function lockTaken(path: string, name: string): ActivityEntry {
 }
 
 /** Opens the page, and returns the text of its pane about the clients and the Markdown that it copies. */
-async function open(clients: Partial<OutageClients>): Promise<{ pane: string; markdown: string }> {
+async function open(
+  clients: Partial<OutageClients>,
+  ended: readonly MaintenanceWindow[] = [],
+): Promise<{ pane: string; markdown: string }> {
   const bench = new PageBench();
+  bench.answers['/maintenance'] = () => ({ active: [], ended });
   bench.answers['/activity/outages'] = () => ({ members: [], missedElections: [] });
   bench.answers['/activity/clients'] = () => ({ ...QUIET, ...clients });
   bench.answers['/ensemble/failover'] = () => whole;
@@ -64,6 +68,27 @@ it('copies the summary, the timeline, the rows and a link to the record', async 
     /^## ZooKeeper incident.*Writes stopped for.*### What happened\n\n1\. .*won the election.*\n- \d\d:\d\d:\d\d · Client b acquired the lock at `\/locks\/a`\n.*\/failover\/\d+>\)\n$/s,
   );
 });
+
+it.each([0, summary.startedAtMs + 600_000])(
+  'marks an election only inside a window: from %i',
+  async (atMs) => {
+    const window = {
+      id: 'w',
+      member: null,
+      reason: 'new <b>',
+      who: 'ann',
+      atMs,
+      untilMs: atMs + summary.startedAtMs + 600_000,
+    };
+    const { markdown } = await open({}, [window]);
+    expect(markdown.includes(' · planned: new \\<b\\>\n')).toBe(atMs === 0);
+    fireEvent.click(within(screen.getByRole('region', { name: 'History' })).getByRole('link'));
+    await settle();
+    const heading = screen.getByRole('heading', { level: 1 }).textContent;
+    expect(heading).toContain('became leader');
+    expect(heading.endsWith(' · planned: new <b>')).toBe(atMs === 0);
+  },
+);
 
 it('keeps the names that clients chose as text in the Markdown', async () => {
   const { markdown } = await open({ entries: [lockTaken('/a`b', '[x](http://a) <b> @all')] });
