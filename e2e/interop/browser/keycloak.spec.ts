@@ -148,6 +148,7 @@ test('an expired session is renewed without a password only while Keycloak still
   const signInAfterExpiry = async (): Promise<void> => {
     await expect(page.getByText('You have been signed out.')).toBeVisible();
     await page.getByRole('button', { name: 'Sign in' }).click();
+    await page.getByRole('link', { name: 'Continue with Keycloak' }).click();
   };
   await signIn(page, url, 'viewer');
   await expectLive(page);
