@@ -15,7 +15,7 @@ const [first = 1, last = first] = (process.env.VIVARIUM_INCIDENT_SEEDS ?? '1..7'
 /** These have found a fault, so they run by default too. */
 const PINNED =
   process.env.VIVARIUM_INCIDENT_SEEDS === undefined
-    ? [10, 11, 16, 20, 42, 62, 69, 96, 108, 138, 166, 226, 232, 242, 1005, 1008]
+    ? [10, 11, 16, 20, 42, 62, 69, 96, 108, 138, 166, 226, 232, 242, 1005, 1008, 1148]
     : [];
 const seeds = [...Array.from({ length: last - first + 1 }, (_, at) => first + at), ...PINNED];
 

@@ -29,6 +29,7 @@ import {
   noticedCause,
   openSilenceOf,
 } from './interrupted-silence.ts';
+import { changesOf } from './state-changes.ts';
 
 /** Returns what a later run needs to continue the running record; null if it shows no outage yet. */
 export function interruptedOutageOf(view: EnsembleView, nowMs: number): InterruptedOutage | null {
@@ -111,7 +112,16 @@ function isLedAgain(interrupted: InterruptedOutage, view: EnsembleView, { wallMs
     return hasSilenceEnded(interrupted, silentIdsOf(interrupted, view), view);
   if (verdict.kind === 'led') return true;
   const serves = hasQuorum(verdict) === true || verdict.kind === 'split';
-  return serves && wallMs - (watchedSinceMs ?? wallMs) >= STRAGGLERS_MS;
+  return serves && wallMs - Math.max(watchedSinceMs ?? wallMs, firstServedMs(view)) >= STRAGGLERS_MS;
+}
+
+/** Returns when the first of the members that serve now was seen to do so. */
+function firstServedMs(view: EnsembleView): number {
+  const times = view.members
+    .filter(({ failure, mode }) => failure === null && mode !== null)
+    .flatMap(({ id }) => changesOf(view, id).at(-1) ?? [])
+    .map(({ seenMs, sinceMs }) => seenMs ?? sinceMs);
+  return times.length === 0 ? 0 : Math.min(...times);
 }
 
 /** A sequel that begins before the stop shows that the clock was set back, so no length can be computed. */
