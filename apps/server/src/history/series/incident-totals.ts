@@ -6,12 +6,14 @@ import type { MissedElection } from '@vivarium/contract';
 import {
   clientExpiries,
   type EnsembleView,
+  estimateOutage,
   hasQuorum,
   isElection,
   MINUTE_MS,
   type Outage,
   type SessionRecords,
 } from '@vivarium/timeline';
+import { failoverSummaryOf } from '../../source/ensemble/views/failover-views.ts';
 
 /** Expiries are counted after this time, in which they can turn out to be Vivarium's own or never committed, ms. */
 const EXPIRY_DELAY_MS = 30_000;
@@ -70,7 +72,7 @@ export class IncidentTotals {
     };
   }
 
-  #addDowntime({ outages = [], verdict }: EnsembleView, nowMs: number): void {
+  #addDowntime({ outages = [], failovers, verdict }: EnsembleView, nowMs: number): void {
     const isServing = hasQuorum(verdict);
     // The clock may have been set back.
     this.#startedMs = Math.min(this.#startedMs, nowMs);
@@ -79,7 +81,8 @@ export class IncidentTotals {
       const { id, kind, end } = outage;
       if (kind !== 'ensemble' || this.#earlierOutages.has(id)) continue;
       const isUnknown = end === null && isServing !== false;
-      lengthsMs.set(id, isUnknown ? (this.#lengthsMs.get(id) ?? 0) : this.#lengthOf(outage, nowMs));
+      const lengthMs = isUnknown ? (this.#lengthsMs.get(id) ?? 0) : this.#lengthOf(outage, nowMs);
+      lengthsMs.set(id, Math.min(lengthMs, findStatedLeastMs(outage, failovers) ?? lengthMs));
     }
     for (const [id, ms] of this.#lengthsMs) if (!lengthsMs.has(id)) this.#droppedMs += ms;
     this.#lengthsMs = lengthsMs;
@@ -108,6 +111,13 @@ export class IncidentTotals {
     const recent = countExpiries(records, this.#settled.untilMs, nowMs - EXPIRY_DELAY_MS);
     this.#expired = Math.max(this.#expired, this.#settled.count + recent);
   }
+}
+
+/** Returns the length that Failover gives for an outage, if it gives only a lower bound. */
+function findStatedLeastMs({ electionId }: Outage, failovers: EnsembleView['failovers']): number | null {
+  const record = failovers.find(({ id, state }) => id === electionId && state === 'ended');
+  const estimate = record && estimateOutage(failoverSummaryOf(record));
+  return estimate?.kind === 'atLeast' ? estimate.ms : null;
 }
 
 /** Returns the number of other programs' sessions that expired in a period. */

@@ -63,6 +63,20 @@ it('counts only the part of an outage that lies in this run', () => {
   expect(after(9_000, { outages: [old, outage('open', START_MS - 60_000, 65_000)] }).downtimeMs).toBe(5_000);
 });
 
+it('adds only the lower bound of an outage that Failover tells by that bound', () => {
+  const { after } = open();
+  const record = {
+    id: 1,
+    cause: { kind: 'leaderLost' },
+    state: 'ended',
+    lanes: [],
+    marks: [],
+    gapMs: 18_800,
+  };
+  const failovers = [{ ...record, gapBoundsMs: { min: 7_100, max: 19_400 } }];
+  expect(after(30_000, { failovers, outages: [outage('a', START_MS, 18_800)] }).downtimeMs).toBe(7_100);
+});
+
 it('counts an open outage only while the ensemble is known to have no quorum', () => {
   const { after } = open();
   const verdict = { kind: 'noQuorum', voters: 3, needed: 2, reachable: 1 };
