@@ -83,7 +83,7 @@ it('exits with 1 if the output is cut, and deletes a large subtree only with --w
   });
   expect(await cli('ops', ['deleteall', '/many'])).toMatchObject({
     code: 1,
-    stderr: expect.stringContaining('--write'),
+    stderr: expect.stringMatching(/This deletes [\d,]+ znodes\. .*--write/),
   });
   expect(await zk.exists('/many/0')).not.toBeNull();
   expect((await cli('ops', ['--write', 'deleteall', '/many'])).code).toBe(0);

@@ -194,7 +194,10 @@ export class ServedShell {
     const advice = confirmations.flatMap((each) =>
       this.#isGiven(each) ? [] : (adviceOf(each) ?? 'If that is intended, add --write.'),
     );
-    return advice.length > 0 ? [meaning, ...new Set(advice)].join(' ') : refusalOf(fault).message;
+    // Only a form asks for the znode's name.
+    const count = confirmations.find((each) => each.code === code)?.count;
+    const cause = code === 'WRONG_NAME' ? `This deletes ${count?.toLocaleString('en-US')} znodes.` : meaning;
+    return advice.length > 0 ? [cause, ...new Set(advice)].join(' ') : refusalOf(fault).message;
   }
 
   /** Prints watch events until the shell ends. */
