@@ -255,6 +255,7 @@ test('Ctrl+A, typing and Ctrl+S replace and review a value that is still loading
   const release = await enterLoading(page, '/o/b');
   await page.keyboard.press('Control+a');
   await page.keyboard.type('new');
+  await expect(page.getByRole('textbox', { name: 'Typed while loading' })).toBeInViewport({ ratio: 1 });
   await page.keyboard.press('Control+s');
   await page.keyboard.press('Enter');
   release();

@@ -37,7 +37,7 @@ export function holdForValue(path: string, point?: Point, navigation?: Promise<v
   last?.hold.end();
   const hold: TextHold = new TextHold({
     subject: displayPath(path),
-    frame: document.querySelector('[data-pane-stop] [role=tabpanel]')?.getBoundingClientRect(),
+    frame: document.querySelector('[data-pane-stop]:has([role=tabpanel])')?.getBoundingClientRect(),
     onKey: (event) => onKey(event, hold),
   });
   hold.focus();
