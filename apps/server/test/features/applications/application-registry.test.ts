@@ -105,7 +105,11 @@ it('says what a znode means, and which applications lie below one', async () => 
     command: expect.stringContaining('kafka-topics.sh'),
   });
   expect(await meanings('/')).toMatchObject({ own: null, below: [{ root: '/kafka' }] });
-  expect(await meanings('/nobody')).toEqual({ own: null, below: [] });
+  expect(await meanings('/nobody')).toEqual({
+    own: null,
+    below: [],
+    confirmations: { delete: [], save: [], acl: [], aclBelow: [] },
+  });
 });
 
 it('finds an application that is created right after a search', async () => {
