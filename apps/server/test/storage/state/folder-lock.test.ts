@@ -36,12 +36,12 @@ async function kill(child: ChildProcess): Promise<void> {
 
 /**
  * Returns a hash of each file in `folder`. Skips the files that a running dashboard keeps changing: its log, its
- * history, events and metrics, the end of its audit log and its members' data (`version-2`).
+ * history, events, findings and metrics, the end of its audit log and its members' data (`version-2`).
  */
 async function filesIn(folder: string): Promise<Record<string, string>> {
   const entries = await readdir(folder, { recursive: true, withFileTypes: true });
   const files = entries.filter((entry) => entry.isFile()).map((entry) => join(entry.parentPath, entry.name));
-  const changing = /(vivarium\.log|events\.jsonl|\.ring)$|version-2|history|chain-end/;
+  const changing = /(vivarium\.log|events\.jsonl|\.ring)$|version-2|history|chain-end|findings\.json/;
   const steady = files.filter((file) => !changing.test(file)).sort();
   const hashes = steady.map(async (file) => [
     file,
