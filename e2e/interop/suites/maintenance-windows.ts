@@ -32,7 +32,7 @@ const ALERT_MS = 120_000;
 /** Time for a further, unwanted alert to arrive. */
 const QUIET_MS = 10_000;
 
-/** What the destinations have received. */
+/** Messages that the destinations have received. */
 interface Inbox {
   /** One line for each alert that has fired, with the path by which it came. */
   readonly alerts: string[];
