@@ -9,6 +9,7 @@ import { readZooConfig } from '@vivarium/host';
 import { readTeamFile } from '@vivarium/server';
 import { afterAll, describe, expect, it } from 'vitest';
 import { launcher, run } from './built.ts';
+import { blocksOf } from './manual/blocks.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'documented-configuration-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -43,15 +44,15 @@ function teamFile(sections: string): string {
 }
 
 describe('the YAML examples of the manual', () => {
-  it.each(['guide/team.md', 'guide/alerts.md'])('in %s are valid sections of vivarium.yaml', async (name) => {
-    const blocks = [...page(name).matchAll(/^```yaml\n([\s\S]*?)^```$/gm)];
+  const topics = ['team', 'sign-in', 'roles', 'approvals', 'masks', 'https', 'monitoring', 'alerts'];
+  it.each(topics)('in guide/%s.md are valid sections of vivarium.yaml', async (topic) => {
+    const blocks = blocksOf(`docs/guide/${topic}.md`, 'yaml');
     expect(blocks).not.toEqual([]);
-    for (const [, block = ''] of blocks)
-      await expect(readTeamFile(teamFile(block)), block).resolves.toBeDefined();
+    for (const block of blocks) await expect(readTeamFile(teamFile(block)), block).resolves.toBeDefined();
   });
 
   it('let the editors of the example write in the ensemble tagged PROD', async () => {
-    const { ensembles } = await readTeamFile(teamFile(example('guide/team.md', 'group:developers')));
+    const { ensembles } = await readTeamFile(teamFile(example('guide/roles.md', 'group:developers')));
     expect(ensembles[0]).toMatchObject({ name: 'prod', tag: 'PROD', writes: { mode: 'review' } });
   });
 
@@ -69,9 +70,9 @@ describe('the YAML examples of the manual', () => {
   });
 });
 
-describe('the commands in docs/guide/team.md', () => {
+describe('the commands in the pages about the team server', () => {
   function vivarium(command: string) {
-    const file = teamFile(example('guide/team.md', 'group:developers'));
+    const file = teamFile(example('guide/roles.md', 'group:developers'));
     const [, ...args] = command.replace(/^\$ /, '').split(' ');
     return run(
       launcher,
@@ -85,13 +86,13 @@ describe('the commands in docs/guide/team.md', () => {
 
   it.each(['account', 'token'])('add a login with vivarium %s', async (kind) => {
     const { code, stderr } = await vivarium(
-      `${example('guide/team.md', `vivarium ${kind} add`)} --config vivarium.yaml`,
+      `${example('guide/sign-in.md', `vivarium ${kind} add`)} --config vivarium.yaml`,
     );
     expect(code, stderr).toBe(0);
   });
 
   it('explain a refusal as printed', async () => {
-    const [command = '', ...printed] = example('guide/team.md', 'access explain').split('\n');
+    const [command = '', ...printed] = example('guide/roles.md', 'access explain').split('\n');
     const anyLine = (text: string) => text.replace(/line \d+/, 'line N');
     expect(anyLine((await vivarium(command)).stdout)).toBe(anyLine(printed.join('\n')));
   });

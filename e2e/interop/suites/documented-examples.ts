@@ -126,10 +126,10 @@ async function tryBackup(): Promise<void> {
   try {
     await shell(cwd, start, here);
     await withClient(port, (client) => client.create('/kept', null));
-    await shell(cwd, example('../apps/cli/README.md', 'tar -czf'), here);
+    await shell(cwd, example('guide/zkserver.md', 'tar -czf'), here);
     await withClient(port, (client) => client.create('/after-the-backup', null));
-    await shell(cwd, inlineExample('../apps/cli/README.md', 'zkServer.sh stop /'), here);
-    await shell(cwd, example('../apps/cli/README.md', 'tar -xzf'), here);
+    await shell(cwd, inlineExample('guide/zkserver.md', 'zkServer.sh stop /'), here);
+    await shell(cwd, example('guide/zkserver.md', 'tar -xzf'), here);
     await shell(cwd, start, here);
     await expectChildren(port, 'kept zookeeper');
     expect(await shell(cwd, example('guide/server.md', 'zkServer.sh restart'), here), 'Mode: standalone');

@@ -114,7 +114,7 @@ async function tryHandOver(ensemble: Ensemble): Promise<void> {
 async function trySameAddress(ensemble: Ensemble): Promise<void> {
   const member = ensemble.member(3);
   const { dir, dataDir, port } = member.server;
-  const commands = localised(example('../apps/cli/README.md', 'echo 3 >'), {
+  const commands = localised(example('guide/zkserver.md', 'echo 3 >'), {
     [CONFIG]: configOf(member),
     '/var/lib/zookeeper': dataDir,
   });
@@ -138,7 +138,7 @@ async function tryNewAddress(ensemble: Ensemble): Promise<void> {
   const joiner = ensemble.member(4);
   const [, peerAddress = ''] =
     /^server\.4=(.*):observer$/m.exec(readFileSync(configOf(joiner), 'utf8')) ?? [];
-  const session = localised(example('../apps/cli/README.md', 'reconfig -add'), {
+  const session = localised(example('guide/zkserver.md', 'reconfig -add'), {
     'zk4:2888:3888': peerAddress,
     ';2181': `;${joiner.server.address}`,
   });

@@ -22,23 +22,20 @@ export async function trySchema(): Promise<void> {
   expect(Object.keys(properties).join(' '), 'ensembles');
 }
 
-/** Runs `vivarium serve` with the manual's smallest configuration, plus the sections that an API token needs. */
+/** Runs `vivarium serve` with the manual's configuration, plus the rule that an API token needs. */
 export async function tryServe(): Promise<void> {
   const cwd = freshDirectory('serve-example');
   const listen = `127.0.0.1:${await freePort()}`;
   const member = await startServer({ kind: 'vivarium' });
   try {
     // An unrelated server may listen on the default port of the AdminServer.
-    const connect = `${member.address}\n    watch: { adminPort: 0 }`;
-    const smallest = localised(example('guide/team.md', 'zk-staging.example.com'), {
-      'zk1.example.com:2181,zk2.example.com:2181': connect,
-      'zk-staging.example.com:2181': connect,
+    const connect = `'${member.address}', watch: { adminPort: 0 }`;
+    const settings = localised(example('guide/team.md', 'version: 1'), {
+      '127.0.0.1:8180': listen,
+      "'zk1:2181,zk2:2181,zk3:2181'": connect,
+      'access:\n': `access:\n  - ${inlineExample('reference/http-api.md', '{ role: ')}\n`,
     });
-    const access = `access: [${inlineExample('reference/http-api.md', '{ role: ')}]`;
-    writeFileSync(
-      join(cwd, 'vivarium.yaml'),
-      `${smallest}server: { listen: '${listen}' }\nlogin: { local: true }\n${access}\n`,
-    );
+    writeFileSync(join(cwd, 'vivarium.yaml'), settings);
     const token = (await shell(cwd, command('reference/http-api.md', 'token add'), {})).trim();
     const curl = localised(example('reference/http-api.md', 'Bearer $TOKEN'), {
       'https://zk.example.com': `http://${listen}`,

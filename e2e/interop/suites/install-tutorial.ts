@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { fourLetterWord, freePort, freshDirectory } from '../../harness/index.ts';
 import { example, expect, localised, shell, untilPrinted } from './documented-shell.ts';
 
-const step = (containing: string): string => example('../apps/cli/README.md', containing);
+const step = (containing: string): string => example('guide/zkserver.md', containing);
 
 /** Types the manual's tutorial with the package that is installed below `prefix`, on free ports of 127.0.0.1. */
 export async function typeTutorial(prefix: string): Promise<void> {

@@ -1,6 +1,6 @@
 import { files, text } from '../../../../packages/tooling/test/sources.ts';
 
-export const PAGES = files.filter((file) => /^(README|apps\/cli\/README|docs\/[\w/-]+)\.md$/.test(file));
+export const PAGES = files.filter((file) => /^(README|docs\/[\w/-]+)\.md$/.test(file));
 
 /** Returns the code blocks of a page in one language, with continued lines joined and without comments. */
 export function blocksOf(page: string, language: string): string[] {

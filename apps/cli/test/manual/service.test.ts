@@ -9,12 +9,12 @@ import { DashboardClient } from '../../../../e2e/harness/dashboard-client.ts';
 import { freePort } from '../../../../e2e/harness/free-port.ts';
 import { terminate } from '../../../../e2e/harness/vivarium-up.ts';
 import { requirePackages } from '../../../../e2e/interop/debian-packages.ts';
-import { localised } from '../../../../e2e/interop/suites/documented-shell.ts';
+import { inlineExample, localised } from '../../../../e2e/interop/suites/documented-shell.ts';
 import { TestingCluster } from '../../../../packages/testing/src/index.ts';
 import { launcher, run } from '../built.ts';
 import { blocksOf } from './blocks.ts';
 
-const PAGE = 'docs/guide/running.md';
+const PAGE = 'docs/guide/team.md';
 const COMMAND = '/usr/local/bin/vivarium';
 const CONFIG = '/etc/vivarium/vivarium.yaml';
 const PASSWORD = 'a long password';
@@ -44,8 +44,12 @@ it('restarts a service that a reload ends before Node.js has started', () => {
 });
 
 it('has the same systemd unit and settings in the Chinese manual', () => {
-  expect(blocksOf('docs/zh/running.md', 'ini')).toEqual([unit]);
-  expect(blocksOf('docs/zh/running.md', 'yaml')).toEqual([settings]);
+  expect(blocksOf('docs/zh/team.md', 'ini')).toEqual([unit]);
+  expect(blocksOf('docs/zh/team.md', 'yaml')).toEqual([settings]);
+});
+
+it('shows the same settings in the help of vivarium serve', async () => {
+  expect((await run(launcher, ['serve', '--help'])).stdout).toContain(settings.replace(/^(?=.)/gm, '  '));
 });
 
 it("starts, signs in to, reloads and stops the manual's service as systemd would", async () => {
@@ -54,11 +58,13 @@ it("starts, signs in to, reloads and stops the manual's service as systemd would
   const folder = createFolder();
   const config = join(folder, 'vivarium.yaml');
   const listen = `127.0.0.1:${await freePort()}`;
+  expect(inlineExample('guide/team.md', 'dataDir: ')).toBe(
+    `dataDir: /var/lib/${getSetting('StateDirectory')}`,
+  );
   writeFileSync(
     config,
     localised(settings, {
-      '127.0.0.1:8180': listen,
-      [`dataDir: /var/lib/${getSetting('StateDirectory')}\n`]: `dataDir: ${join(folder, 'data')}\n`,
+      '127.0.0.1:8180': `${listen}\n  dataDir: ${join(folder, 'data')}`,
       "'zk1:2181,zk2:2181,zk3:2181'": `'${cluster.connectString}', watch: { adminPort: 0 }`,
     }),
   );

@@ -9,7 +9,7 @@ import { SHELL_LINES } from '../../http/routes/shell-lines.ts';
 import { declared, line, signedIn, TestSettings } from './team.ts';
 import { startTeamPage, type TeamPage } from './team-page.ts';
 
-/** The roles that have each right, as documented in docs/guide/team.md. */
+/** The roles that have each right, as documented in docs/reference/team-reference.md. */
 const TABLE: Readonly<Record<Right, readonly Role[]>> = {
   view: ['viewer', 'editor', 'operator', 'admin'],
   export: ['editor', 'operator', 'admin'],

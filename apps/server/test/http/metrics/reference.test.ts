@@ -19,7 +19,7 @@ To read the metrics, [sign in](http-api.md#a-session-for-a-program) and request 
 curl -s -b cookies http://127.0.0.1:8080/metrics
 \`\`\`
 
-A team server can also serve them on an [unauthenticated port](../guide/team.md#monitor-the-server), with an \`ensemble\` label. Base your alerts on
+A team server can also serve them on an [unauthenticated port](../guide/monitoring.md#monitor-the-server), with an \`ensemble\` label. Base your alerts on
 \`vivarium_healthy\`, \`vivarium_quorum\` and \`vivarium_finding\`, or use the [included rules](../guide/prometheus.md#choose-one-alert-path).
 
 - Unknown values are omitted rather than reported as 0.
@@ -29,7 +29,7 @@ A team server can also serve them on an [unauthenticated port](../guide/team.md#
 - Without \`mntr\` or the AdminServer, only a member's packets, writes, connections, znodes, latency and response time are known. Counts and times of requests, fsyncs and snapshots need ZooKeeper 3.6 or later.
 - Metrics ending in \`_ms\` are in milliseconds. Prometheus accepts them, but \`promtool check metrics\` flags that unit and exits with code 3.
 - Select a member by the \`name\` label, because the \`member\` label can change. \`member\` starts as the position in the connect string, and
-  becomes the server ID when Vivarium discovers more members, follows a dynamic configuration, or starts the [probe or the tap](../guide/load.md#probe-and-tap).
+  becomes the server ID when Vivarium discovers more members, follows a dynamic configuration, or starts the [probe or the tap](../guide/tap.md).
 `;
 
 /** What the manual adds to a metric's own description. */
@@ -43,11 +43,10 @@ const NOTES: Readonly<Record<string, string>> = {
   vivarium_ensemble_startup:
     'The states are `starting`, `running` and `failed`. Only a running ensemble has other metrics.',
   vivarium_event_loop_delay_seconds:
-    'A high value means that the [server is overloaded](../guide/team.md#size-the-server).',
+    'A high value means that the [server is overloaded](../guide/monitoring.md#size-the-server).',
   vivarium_member_writes_total:
     'It resets at each election. It is absent for a follower until the next write, and for ClickHouse Keeper.',
-  vivarium_member_largest_znode_bytes:
-    'It needs the [tap](../guide/load.md#probe-and-tap), and only the leader has it.',
+  vivarium_member_largest_znode_bytes: 'It needs the [tap](../guide/tap.md), and only the leader has it.',
   vivarium_member_busiest_host_connections: 'Only embedded members have it.',
   vivarium_member_max_host_connections: 'Only embedded members have it.',
   vivarium_write_downtime_seconds_total:
