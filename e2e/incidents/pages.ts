@@ -1,5 +1,6 @@
 // Produces the banner, the ended sessions and the rows of Failover, Activity and Health with the code of the server and the web app.
 
+import { electionRows, lastedText, otherOutages } from '@vivarium/base';
 import type { ActivityEntry, EndedSession, Finding } from '@vivarium/contract';
 import { englishReason, hasQuorum } from '@vivarium/timeline';
 import { sessionExpired } from '../../apps/server/src/health/rules/clients/session-expired.ts';
@@ -8,15 +9,12 @@ import { leaderChanges } from '../../apps/server/src/health/rules/members/leader
 import { listedEvents } from '../../apps/server/src/history/activity/format/events/listed-events.ts';
 import { outageList } from '../../apps/server/src/history/activity/format/events/outage-list.ts';
 import { judge } from '../../apps/server/test/health/rule-bench.ts';
-import { electionRows } from '../../apps/web/src/pages/failover/election-rows.ts';
 import { en as failoverTexts } from '../../apps/web/src/pages/failover/en.ts';
 import { explain } from '../../apps/web/src/pages/failover/explanation.ts';
-import { otherOutages } from '../../apps/web/src/pages/failover/outages.ts';
 import { en as activityTexts } from '../../apps/web/src/shared/activity/en.ts';
 import { entryLine } from '../../apps/web/src/shared/activity/entry-line.ts';
 import { en as feedTexts } from '../../apps/web/src/shared/activity/feed/en.ts';
 import { feedLine } from '../../apps/web/src/shared/activity/feed/feed-line.ts';
-import { lastedText } from '../../apps/web/src/shared/failover/outage-text.ts';
 import { en } from '../../apps/web/src/shared/i18n/en.ts';
 import { translate } from '../../apps/web/src/shared/i18n/message.ts';
 import { outageSentence } from '../../apps/web/src/shared/member/outage-sentence.ts';

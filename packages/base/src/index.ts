@@ -1,3 +1,13 @@
+export * from './ensemble/cause-sentence.ts';
+export { formatElapsed } from './ensemble/elapsed.ts';
+export * from './ensemble/election-rows.ts';
+export { enHistoryMessages } from './ensemble/history-messages.ts';
+export * from './ensemble/listed-outages.ts';
+export { enEnsembleMessages } from './ensemble/messages.ts';
+export * from './ensemble/outage-text.ts';
+export * from './ensemble/short-names.ts';
+export { stateMessages } from './ensemble/state-messages.ts';
+export { enStopMessages, judgedEnsemble, stopAdviceOf } from './ensemble/stop-advice.ts';
 export { apiError, badUpload, FaultError, faultOf, noRight, tooLarge, unconfirmed } from './faults.ts';
 export { inParallel } from './in-parallel.ts';
 export { isNewer, type JsonObject, parseObject } from './json.ts';
@@ -10,6 +20,7 @@ export {
   sequenceCounterOf,
   storedCounterOf,
 } from './line-name.ts';
+export { type Catalogue, type Fill, type Message, translate } from './message.ts';
 export { type SampleRetention, Samples, type TimedSample } from './samples.ts';
 export {
   type ByLanguage,

@@ -1,6 +1,6 @@
 import { Link, useLocation } from '@tanstack/react-router';
+import { outageText } from '@vivarium/base';
 import { useEffect, useState } from 'react';
-import { outageText } from '../shared/failover/outage-text.ts';
 import { basePath, currentEnsemble } from '../shared/http/address.ts';
 import { useTranslate } from '../shared/i18n/language.ts';
 import { verdictSentence } from '../shared/member/verdict.ts';

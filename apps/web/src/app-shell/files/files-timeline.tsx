@@ -1,10 +1,11 @@
 import { useQuery } from '@tanstack/react-query';
 import { useLocation, useNavigate } from '@tanstack/react-router';
+import { formatElapsed } from '@vivarium/base';
 import type { OpenedCopyView } from '@vivarium/contract';
 import { useState } from 'react';
 import { openedCopyQuery } from '../../shared/api/opened-copy.ts';
 import { currentEnsemble } from '../../shared/http/address.ts';
-import { formatElapsed, formatTime, formatTimestamp } from '../../shared/i18n/format.ts';
+import { formatTime, formatTimestamp } from '../../shared/i18n/format.ts';
 import { useLanguage, useTranslate } from '../../shared/i18n/language.ts';
 import { formatDate } from '../../shared/past/past-day.ts';
 import { useMomentParam } from '../../shared/url/moment-search.ts';

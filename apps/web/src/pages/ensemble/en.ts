@@ -1,3 +1,4 @@
+import { enStopMessages } from '@vivarium/base';
 import type { Catalogue } from '../../shared/i18n/message.ts';
 import { plural } from '../../shared/i18n/plural.ts';
 import { SPAN_EN } from '../../shared/i18n/span-text.ts';
@@ -7,6 +8,7 @@ const voters = (n: string | number | undefined): string => `${plural(n, 'voter',
 
 export const en = {
   ...SPAN_EN,
+  ...enStopMessages,
   reasons: 'Problems and risks',
   allServing: ({ n }) => `All ${n} members are serving.`,
   showClients: 'Show its clients',
@@ -89,21 +91,8 @@ export const en = {
   'ports.invalid': ({ n }) => `Enter up to ${n} ports from 1 to 65535, separated by commas.`,
   'ports.none': ({ ports }) =>
     `No member of this ensemble was found at ${ports}. Check clientPort in the member’s zoo.cfg.`,
-  'stop.safe': 'Yes',
-  'stop.observer': 'Yes, it does not vote',
-  'stop.newElection': 'Yes, but it triggers an election',
-  'stop.quorumLost': ({ after, needed }) =>
-    `Do not stop: ${voters(after)} would be left in sync, ${needed} needed`,
-  'stop.quorumLost.bare': 'Do not stop: the remaining voters would not form a quorum',
-  'stop.alreadyDown': 'Already down: ',
-  'stop.silent': 'Unknown: ',
-  'stop.behind': 'Unknown: this page is out of date',
-  'stop.unknown': 'Unknown: depends on members whose status is unknown',
-  'stop.noQuorum': 'Do not stop: there is no quorum',
   cannotHandOver:
     'Only Vivarium’s built-in ZooKeeper server can hand over leadership. For maintenance, stop this leader. Its clients will reconnect, and the other members will elect a new leader.',
-  'stop.ownTree': 'Do not stop: no other server has its data',
-  'stop.onlyServer': 'Do not stop: no other server is known',
 } satisfies Catalogue;
 
 export const useEnsembleTexts = createTexts(en, async () => (await import('./zh.ts')).zh);

@@ -1,22 +1,10 @@
+import { stopAdviceOf } from '@vivarium/base';
 import type { EnsembleView, MemberView, SeriesPage } from '@vivarium/contract';
-import {
-  isAnswering,
-  isInSync,
-  isStoppedOnRequest,
-  isUnreachable,
-  judgeStop,
-  stateName,
-} from '@vivarium/timeline';
+import { isAnswering, isInSync, isStoppedOnRequest, stateName } from '@vivarium/timeline';
 import { isVivariums } from '../../shared/control/member-controls.ts';
 import { ActiveWindows, MaintenanceMark } from '../../shared/health/maintenance.tsx';
 import { useExplainReason, useTranslate } from '../../shared/i18n/language.ts';
-import {
-  glyphOf,
-  isLeadingMember,
-  isUnobserved,
-  judgedEnsemble,
-  modeWord,
-} from '../../shared/member/appearance.ts';
+import { glyphOf, isLeadingMember, isUnobserved, modeWord } from '../../shared/member/appearance.ts';
 import { UnobservedNote } from '../../shared/member/unobserved-note.tsx';
 import { useClientColumn } from '../../shared/member/use-client-column.tsx';
 import { useLagText } from '../../shared/member/use-lag-text.ts';
@@ -43,8 +31,6 @@ const STOP_LEVELS = {
   noQuorum: 'soon',
   onlyServer: 'soon',
 } as const;
-
-const isObserver = ({ role, mode }: MemberView): boolean => role === 'observer' || mode === 'observer';
 
 export interface MembersPaneProps {
   readonly ensemble: EnsembleView;
@@ -185,24 +171,18 @@ function StopNote({ ensemble, member }: { readonly ensemble: EnsembleView; reado
   const t = useEnsembleTexts();
 
   const isLate = useStream(isBehind);
-  const safety = judgeStop(judgedEnsemble(ensemble), member.id);
+  const advice = stopAdviceOf(ensemble, member);
   const state = stateName(member.condition);
-  if (safety === null || isUnreachable(member))
+  if (advice === null)
     return member.polledAtMs === null ? null : (
       <span data-testid="silent">
         {state !== 'paused' && t(state === 'down' ? 'stop.alreadyDown' : 'stop.silent')}
         <Age member={member} />
       </span>
     );
-  const { after, needed } = safety;
   // A warning stays, but an old state must not encourage anybody to stop a member.
-  const isWithheld = isLate && (safety.outcome === 'safe' || safety.outcome === 'newElection');
-  const isAlone = safety.outcome === 'noQuorum' && ensemble.members.length === 1;
-  const outcome = isWithheld ? 'unknown' : isAlone ? 'onlyServer' : safety.outcome;
-  // Head counts explain the outcome only if all voters are observed and weigh the same.
-  const isBare = outcome === 'quorumLost' && safety.margin !== undefined;
-  const key = isBare ? 'quorumLost.bare' : outcome === 'safe' && isObserver(member) ? 'observer' : outcome;
-  const isSplit = outcome === 'onlyServer' && ensemble.standing.verdict.kind === 'split';
+  const isWithheld = isLate && advice.isSafe;
+  const outcome = isWithheld ? 'unknown' : advice.outcome;
   return (
     <span
       data-testid="stop"
@@ -211,7 +191,7 @@ function StopNote({ ensemble, member }: { readonly ensemble: EnsembleView; reado
       title={outcome === 'newElection' && !isVivariums(member) ? t('cannotHandOver') : undefined}
     >
       <StatusIcon level={STOP_LEVELS[outcome]} />
-      {t(isWithheld ? 'stop.behind' : `stop.${isSplit ? 'ownTree' : key}`, { after, needed })}
+      {t(isWithheld ? 'stop.behind' : advice.key, advice.fill)}
     </span>
   );
 }

@@ -1,3 +1,4 @@
+import { shortenerOf } from '@vivarium/base';
 import type { EnsembleCard } from '@vivarium/contract';
 import { isPartlySeen } from '@vivarium/timeline';
 import {
@@ -13,7 +14,6 @@ import { useHourlyWriteRates } from '../../shared/ensembles/use-ensembles.ts';
 import { useLocalText } from '../../shared/health/finding-parts.tsx';
 import { pageAddress } from '../../shared/http/address.ts';
 import { formatInteger } from '../../shared/i18n/plural.ts';
-import { shortenerOf } from '../../shared/short-names.ts';
 import { useIsPhone } from '../../shared/ui/layout/use-is-phone.ts';
 import { Status, StatusIcon } from '../../shared/ui/notes/status.tsx';
 import { type Column, UnknownValue } from '../../shared/ui/table/table.tsx';

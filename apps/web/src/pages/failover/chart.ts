@@ -1,3 +1,4 @@
+import { diagramNames } from '@vivarium/base';
 import type {
   EnsembleView,
   FailoverSummary,
@@ -24,7 +25,6 @@ import {
 import { isTotalLow } from '../../shared/failover/client-counts.ts';
 import { glyphOf, ROLES } from '../../shared/member/appearance.ts';
 import { isMinority } from '../../shared/member/verdict.ts';
-import { diagramNames } from '../../shared/short-names.ts';
 import { type ClientCounts, totalCounts, zeroWhileSilent } from './client-total.ts';
 import { type LiveAxis, liveAxis } from './live-axis.ts';
 import { pastLanes } from './past-lanes.ts';

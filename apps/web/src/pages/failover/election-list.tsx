@@ -1,4 +1,5 @@
 import { Link, useNavigate } from '@tanstack/react-router';
+import { type ElectionRow, electionRows } from '@vivarium/base';
 import type { EnsembleView, OutageList } from '@vivarium/contract';
 import { boundTimes } from '../../shared/failover/start-text.ts';
 import { currentEnsemble } from '../../shared/http/address.ts';
@@ -7,7 +8,6 @@ import { useTranslate } from '../../shared/i18n/language.ts';
 import { EmptyState } from '../../shared/ui/layout/empty-state.tsx';
 import { Pane } from '../../shared/ui/layout/pane.tsx';
 import { Table } from '../../shared/ui/table/table.tsx';
-import { type ElectionRow, electionRows } from './election-rows.ts';
 import { useFailoverTexts } from './en.ts';
 import css from './failover.module.css';
 import { PlannedMark } from './planned-mark.tsx';

@@ -1,3 +1,4 @@
+import { enHistoryMessages } from '@vivarium/base';
 import type { Catalogue } from '../../shared/i18n/message.ts';
 import { formatInteger, plural } from '../../shared/i18n/plural.ts';
 import { createTexts, type TranslateArea } from '../../shared/i18n/texts.ts';
@@ -6,6 +7,7 @@ const connections = (n: Parameters<typeof plural>[0]): string =>
   plural(n, 'client connection', 'client connections');
 
 export const en = {
+  ...enHistoryMessages,
   play: 'Play',
   pause: 'Pause',
   position: 'Position in the replay',
@@ -45,12 +47,6 @@ export const en = {
   'markdown.link': 'Open in Vivarium',
   'column.time': 'Time',
   'column.cause': 'What happened',
-  'column.downtime': 'Write downtime',
-  'downtime.ongoing': 'ongoing',
-  'downtime.unmeasured': 'not measured',
-  missed: ({ leader }) => `Not observed: ${leader} became leader`,
-  'unobserved.lasts': 'Not monitored since then',
-  'unobserved.leader': 'The leader has not responded since then',
   'none.hint': 'Elections and outages will appear here.',
   'none.standalone': 'A standalone server has no elections.',
   figures: 'Durations measured by the members',
@@ -116,10 +112,7 @@ export const en = {
   clients: 'Clients',
   'clients.hint': 'Client connections, excluding Vivarium’s own',
   removed: 'Removed',
-  outAtStart: ({ name }) => `${name} was already unavailable`,
-  'absence.atLeast': ({ took }) => `back after at least ${took}`,
   planned: ({ reason }) => `planned: ${reason}`,
-  absence: ({ took }) => `back after ${took}`,
   'legend.looking': 'election',
   'legend.discovery': 'discovery (agreeing on the epoch)',
   'legend.syncing': 'synchronization',

@@ -1,6 +1,6 @@
+import { boundsText, outageText } from '@vivarium/base';
 import type { FailoverSummary } from '@vivarium/contract';
 import type { ReactNode } from 'react';
-import { boundsText, outageText } from '../../shared/failover/outage-text.ts';
 import { formatTime } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { Pane } from '../../shared/ui/layout/pane.tsx';

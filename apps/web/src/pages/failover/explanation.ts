@@ -1,3 +1,12 @@
+import {
+  causeSentence,
+  faultText,
+  hasLeaderStayed,
+  hasLostQuorum,
+  listNames,
+  outageText,
+  shortenerOf,
+} from '@vivarium/base';
 import type { FailoverSummary, FailoverView } from '@vivarium/contract';
 import {
   countedLanes,
@@ -7,20 +16,11 @@ import {
   ledSince,
   recordedLanes,
 } from '@vivarium/timeline';
-import {
-  causeSentence,
-  faultText,
-  hasLeaderStayed,
-  hasLostQuorum,
-  listNames,
-} from '../../shared/failover/cause-sentence.ts';
 import { clientCountsText, isTotalLow } from '../../shared/failover/client-counts.ts';
 import { namesOf } from '../../shared/failover/mark-sentence.ts';
-import { outageText } from '../../shared/failover/outage-text.ts';
 import { startText } from '../../shared/failover/start-text.ts';
 import { formatTime } from '../../shared/i18n/format.ts';
 import type { Translate } from '../../shared/i18n/language.ts';
-import { shortenerOf } from '../../shared/short-names.ts';
 import type { FailoverTranslate } from './en.ts';
 import { winningField } from './votes.ts';
 

@@ -1,9 +1,8 @@
+import { isSuperseded, lastedText, laterOutageMs } from '@vivarium/base';
 import type { EnsembleView, MemberOutage, OutageList, FailoverView as Recording } from '@vivarium/contract';
 import { FAILOVERS_KEPT } from '@vivarium/timeline';
 import { type ReactNode, useMemo, useState } from 'react';
-import { isSuperseded } from '../../shared/failover/cause-sentence.ts';
 import { keyMarks, listedMarks, stepFrom } from '../../shared/failover/key-marks.ts';
-import { lastedText } from '../../shared/failover/outage-text.ts';
 import { useFailover } from '../../shared/failover/use-failover.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { useNowMs } from '../../shared/stores/clock.ts';
@@ -26,7 +25,6 @@ import css from './failover.module.css';
 import { FailoverHeading } from './heading.tsx';
 import { describeElection, describeOutage } from './incident-markdown.ts';
 import { timeOfElection, timeOfOutage } from './incident-time.ts';
-import { laterOutageMs } from './outages.ts';
 import { type OpenedRecording, PageTools } from './page-tools.tsx';
 import { phaseStep } from './phase-step.ts';
 import { usePlannedText } from './planned-mark.tsx';

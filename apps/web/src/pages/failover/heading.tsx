@@ -1,9 +1,8 @@
+import { causeSentence, outageText } from '@vivarium/base';
 import type { EnsembleView, FailoverView } from '@vivarium/contract';
 import { hasQuorum, isInSync, MINUTE_MS, startBoundsOf } from '@vivarium/timeline';
 import type { ReactNode } from 'react';
-import { causeSentence } from '../../shared/failover/cause-sentence.ts';
 import { namesOf } from '../../shared/failover/mark-sentence.ts';
-import { outageText } from '../../shared/failover/outage-text.ts';
 import { boundTimes } from '../../shared/failover/start-text.ts';
 import { formatTime } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';

@@ -1,13 +1,11 @@
+import { causeSentence, outageRow, outageText } from '@vivarium/base';
 import type { ActivityEntry, FailoverView, MemberOutage, OutageClients } from '@vivarium/contract';
 import { timeOf } from '../../shared/activity/entry-key.ts';
 import { type FeedTexts, feedLine } from '../../shared/activity/feed/feed-line.ts';
-import { causeSentence } from '../../shared/failover/cause-sentence.ts';
 import { namesOf } from '../../shared/failover/mark-sentence.ts';
-import { outageText } from '../../shared/failover/outage-text.ts';
 import { formatTime, formatTimestamp } from '../../shared/i18n/format.ts';
 import { escapeInvisible } from '../../shared/path.ts';
 import { clientNotes, periodText } from './clients-text.ts';
-import { outageRow } from './election-rows.ts';
 import type { FailoverTranslate } from './en.ts';
 import type { ElectionStep } from './explanation.ts';
 

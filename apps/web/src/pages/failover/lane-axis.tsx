@@ -1,9 +1,10 @@
 import { Link } from '@tanstack/react-router';
+import { formatElapsed } from '@vivarium/base';
 import type { FailoverSummary } from '@vivarium/contract';
 import { startBoundsOf } from '@vivarium/timeline';
 import { ZoomIn } from 'lucide-react';
 import { startText } from '../../shared/failover/start-text.ts';
-import { formatElapsed, formatTime } from '../../shared/i18n/format.ts';
+import { formatTime } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { percent } from './chart.ts';
 import { linkTo } from './election-list.tsx';

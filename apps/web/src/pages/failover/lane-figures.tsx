@@ -1,6 +1,6 @@
+import { formatElapsed } from '@vivarium/base';
 import type { FailoverView } from '@vivarium/contract';
 import { namesOf } from '../../shared/failover/mark-sentence.ts';
-import { formatElapsed } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { Table } from '../../shared/ui/table/table.tsx';
 import type { Column } from '../../shared/ui/table/types.ts';

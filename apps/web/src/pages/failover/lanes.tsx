@@ -1,7 +1,7 @@
+import { formatElapsed, outageText } from '@vivarium/base';
 import type { DrawnState, WriteState } from '@vivarium/timeline';
 import type { CSSProperties, ReactNode } from 'react';
-import { outageText } from '../../shared/failover/outage-text.ts';
-import { formatCount, formatElapsed } from '../../shared/i18n/format.ts';
+import { formatCount } from '../../shared/i18n/format.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { useSize } from '../../shared/ui/layout/use-size.ts';
 import { useTextMeasurer } from '../../shared/ui/layout/use-text-measurer.ts';

@@ -1,8 +1,8 @@
 import { useQuery } from '@tanstack/react-query';
+import { otherOutages } from '@vivarium/base';
 import type { Change, EnsembleView, OutageList } from '@vivarium/contract';
 import { outagesQuery } from '../../shared/api/activity.ts';
 import { useSummaryView } from '../../shared/stores/summary-view.ts';
-import { otherOutages } from './outages.ts';
 
 const INTERVAL_MS = 5_000;
 const NONE: OutageList = { members: [], missedElections: [] };

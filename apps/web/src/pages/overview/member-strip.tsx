@@ -1,11 +1,11 @@
 import { Link } from '@tanstack/react-router';
+import { diagramNames } from '@vivarium/base';
 import type { EnsembleView, MemberView } from '@vivarium/contract';
 import { MaintenanceMark } from '../../shared/health/maintenance.tsx';
 import { currentEnsemble } from '../../shared/http/address.ts';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { glyphOf, roleOf, roleWord } from '../../shared/member/appearance.ts';
 import { useLagText } from '../../shared/member/use-lag-text.ts';
-import { diagramNames } from '../../shared/short-names.ts';
 import { Glyph } from '../../shared/ui/notes/glyph.tsx';
 import css from './member-strip.module.css';
 

@@ -1,3 +1,5 @@
+import type { Shorten } from '@vivarium/base';
+import { electedOutageText, estimateText, formatElapsed } from '@vivarium/base';
 import {
   type ActivityClient,
   type ActivityEntry,
@@ -16,14 +18,12 @@ import { type RoleLabels, roleText } from '../applications/session-roles.ts';
 import type { DemoTranslate } from '../demo/en.ts';
 import { workloadName } from '../demo/workload-name.ts';
 import { clientCountsText, clientOutageText } from '../failover/client-counts.ts';
-import { electedOutageText, estimateText } from '../failover/outage-text.ts';
 import { boundTimes } from '../failover/start-text.ts';
 import { capitalize } from '../i18n/capitalize.ts';
-import { formatElapsed, formatTime } from '../i18n/format.ts';
+import { formatTime } from '../i18n/format.ts';
 import type { Explain, Translate, UiLanguage } from '../i18n/language.ts';
 import { spanLimitText, spanText } from '../i18n/span-text.ts';
 import { displayPath, escapeInvisible, shortPath } from '../path.ts';
-import type { Shorten } from '../short-names.ts';
 import type { ActivityTranslate } from './en.ts';
 import { mentionsZooKeeper } from './mentions-zookeeper.ts';
 

@@ -1,5 +1,5 @@
+import { shortNameIn } from '@vivarium/base';
 import type { MemberSeries, SeriesName, SeriesPage, StateSpan } from '@vivarium/contract';
-import { shortNameIn } from '../short-names.ts';
 import { CHARTS, type ChartKind, type ChartName } from './chart-kinds.ts';
 import { SAMPLE_MS } from './time-window.ts';
 

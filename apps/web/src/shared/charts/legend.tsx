@@ -1,6 +1,6 @@
+import { diagramNames } from '@vivarium/base';
 import type { SeriesPage } from '@vivarium/contract';
 import { useTranslate } from '../i18n/language.ts';
-import { diagramNames } from '../short-names.ts';
 import { Glyph } from '../ui/notes/glyph.tsx';
 import { StatusIcon } from '../ui/notes/status.tsx';
 import css from './charts.module.css';

@@ -1,6 +1,6 @@
+import { diagramNames } from '@vivarium/base';
 import type { FailoverSummary, SeriesPage, StateSpan } from '@vivarium/contract';
 import { isMute, startBoundsOf } from '@vivarium/timeline';
-import { diagramNames } from '../short-names.ts';
 import type { Values } from './charts.ts';
 
 /** A drop in uptime counts as a restart only if it exceeds this tolerance. Between polls, uptime is an estimate. */

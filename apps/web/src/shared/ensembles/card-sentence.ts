@@ -1,6 +1,6 @@
+import { shortenerOf, shortNames } from '@vivarium/base';
 import type { EnsembleCard, LocalText } from '@vivarium/contract';
 import { isPartlySeen, marginOf } from '@vivarium/timeline';
-import { shortenerOf, shortNames } from '../short-names.ts';
 import type { StatusLevel } from '../ui/notes/status.tsx';
 import type { EnsemblesTranslate } from './en.ts';
 

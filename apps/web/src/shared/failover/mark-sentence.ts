@@ -1,10 +1,8 @@
+import { type NameOf, shortNames } from '@vivarium/base';
 import type { FailoverMark, FailoverView } from '@vivarium/contract';
 import type { Explain, MessageKey, Translate } from '../i18n/language.ts';
-import { shortNames } from '../short-names.ts';
 import type { GlyphKind } from '../ui/notes/glyph.tsx';
 import { isPolledEnd } from './key-marks.ts';
-
-export type NameOf = (id: number) => string;
 
 /** Names the members of a record. One that was just added can win before it has a lane. */
 export function namesOf(view: FailoverView): NameOf {

@@ -1,7 +1,6 @@
-import { enStates, stateClause } from '@vivarium/timeline';
+import { enEnsembleMessages } from '@vivarium/base';
 import type { Catalogue } from './message.ts';
 import { formatInteger, plural } from './plural.ts';
-import { stateMessages } from './state-messages.ts';
 
 /**
  * English texts of the app shell and of components that all pages use. ZooKeeper's own terms stay English in every
@@ -145,7 +144,7 @@ export const en = {
   'outage.readOnly': 'Clients cannot write.',
   'problem.unavailable': 'Not available until the connection problem is resolved.',
   'outage.unavailable': 'Not available until ZooKeeper resumes serving requests.',
-  ...stateMessages(enStates),
+  ...enEnsembleMessages,
   'members.are.isolated': ({ names, n }) => `${names} ${Number(n) === 1 ? 'is' : 'are'} isolated`,
 
   'tree.children': ({ n }) => plural(n, 'child', 'children'),
@@ -205,14 +204,6 @@ export const en = {
   'gap.over': ({ took }) => `Writes resumed after ${took}.`,
 
   'ensemble.title': 'Ensemble',
-  'glyph.leader': 'Leader',
-  'glyph.follower': 'Follower',
-  'glyph.observer': 'Observer',
-  'glyph.read-only': 'Read-only',
-  'glyph.looking': 'Electing',
-  'glyph.syncing': 'Syncing',
-  'glyph.isolated': 'Isolated',
-  'glyph.discovery': 'Discovery',
   'ring.epoch': 'epoch',
   'ring.thinned': ({ n }) => `showing 1 in ${n} messages`,
   'legend.label': 'Message types',
@@ -228,7 +219,6 @@ export const en = {
   'members.title': 'Members',
   'members.copy': 'Copy status',
   'members.copied': 'Status of all members copied',
-  'member.and': ({ others, last }) => `${others} and ${last}`,
   'member.shared': 'multiple servers',
   'member.behind': ({ n }) => `lag ${n} ${Number(n) === 1 ? 'txn' : 'txns'}`,
   'member.inStep': 'in sync',
@@ -245,10 +235,6 @@ export const en = {
   'failover.open': 'Open details',
   'failover.heading': ({ what }) => `${what}.`,
   'failover.gapRuns': ({ took }) => `${took} so far`,
-  'failover.gapRange': ({ min, max }) => `, between ${min} and ${max}`,
-  'failover.gap.about': ({ took }) => `about ${took}`,
-  'failover.gap.atLeast': ({ took }) => `at least ${took}`,
-  'failover.gap.atMost': ({ took }) => `at most ${took}`,
   'failover.by.canary': 'measured by test writes',
   'failover.by.commit': 'estimated from commit times',
   'failover.by.tap': 'estimated from what Vivarium received as a ZooKeeper observer',
@@ -266,43 +252,11 @@ export const en = {
   'failover.back': 'Previous event',
   'failover.forward': 'Next event',
   'failover.allVotes': ({ n }) => `All ${plural(n, 'event', 'events')}`,
-  'cause.started': () => 'Ensemble startup',
-  'cause.killed': ({ name }) => `${name} was killed`,
-  'cause.paused': ({ name }) => `${name} was paused`,
-  'cause.isolated': ({ name }) => `${name} was isolated`,
-  'cause.linkCut': ({ name }) => (name ? `A link to ${name} was cut` : 'Links between members were cut'),
-  'cause.restarted': ({ name }) => `${name} was restarted`,
-  'cause.unseen': 'An unidentified leader was lost',
-  'cause.leaderLost': ({ name }) => stateClause(enStates, 'silent', 'became', String(name)),
-  'cause.leaderDeposed': ({ name }) => `${name} lost its followers`,
-  'cause.exhausted': ({ name, n }) =>
-    n === 0
-      ? `${name} exhausted its zxid counter`
-      : `${name} stepped down with its zxid counter nearly exhausted`,
   'failover.exhausted': ({ name, n }) =>
     `${name} (the leader) kept running but stepped down. When it was last read, its epoch had ${plural(n, 'zxid', 'zxids')} left. ZooKeeper holds an election when the zxid counter is exhausted.`,
-  'cause.quorumLost': ({ what }) => (what ? `${what}, and quorum was lost` : 'Quorum was lost'),
-  'cause.while': ({ what, before }) => `${what} while ${before}`,
-  'cause.silent': ({ what }) => `${what}, and nothing was committed`,
-  'cause.silentFor': ({ name, took }) => `${name} did not respond for ${took}`,
-  'cause.later': ({ began, what }) => `${began}, then ${what}`,
-  'cause.beforeStart': ({ what }) => `${what || 'There was no leader'} when Vivarium started`,
-  'cause.regained': ({ began, leader }) => `${began} until ${leader} became leader`,
-  'cause.again': ({ began }) => `${began} and was re-elected`,
-  'cause.stalled': ({ began }) => `${began}, but no new leader was elected`,
-  'cause.unobserved': ({ leader }) =>
-    `${leader || 'A leader'} was elected, but the election was not observed`,
-  'cause.handedOver': ({ name }) => `${name} handed over leadership`,
-  'cause.suspended': ({ took }) => `Vivarium was not running for ${took}`,
-  'cause.meanwhile': ({ began, took }) => `${began} (Vivarium was then not running for ${took})`,
   'suspended.slept': 'the machine was asleep or its clock jumped forward',
   'suspended.stopped': 'the process was suspended or starved of CPU',
-  'unobserved.for': ({ took }) => `Not monitored for ${took}`,
   'unobserved.election': 'election not observed',
-  'failover.between': ({ from, to }) => `between ${from} and ${to}`,
-  'unobserved.calm': 'no new leader was elected',
-  'unobserved.written': 'no new leader was elected; the zxid advanced, but writes may have paused',
-  'cause.then': ({ began, leader }) => `${began}; ${leader} became leader`,
   'mark.looking': ({ member, round }) => `${member} starts an election, round ${round}`,
   'mark.asks': ({ member, to }) => `${member} asks ${to} who the leader is`,
   'mark.voteSent': ({ member, to, candidate, round }) =>
@@ -375,8 +329,6 @@ export const en = {
   'nav.access': 'Access',
   'probably.role': ({ role }) => `probably ${role}`,
   'probably.impact': ({ text }) => `Probably: ${text}`,
-  'between.clauses': ', ',
-  'between.items': ', ',
   'author.you': 'You',
   'author.unnamed': ({ id }) => `Unnamed user (${id})`,
   'between.sentences': ' ',
@@ -388,8 +340,4 @@ export const en = {
   'age.minutes': ({ n }) => `${n} min ago`,
   'age.seconds': ({ n }) => `${n} s ago`,
   'age.now': 'just now',
-  'took.s': ({ s }) => `${s} s`,
-  'took.min': ({ min, s }) => `${min} min ${s} s`,
-  'took.wholeMin': ({ min }) => `${min} min`,
-  'took.h': ({ h, min }) => `${h} h ${min} min`,
 } satisfies Catalogue;

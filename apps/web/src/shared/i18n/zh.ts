@@ -1,8 +1,8 @@
+import { stateMessages } from '@vivarium/base';
 import { stateClause, zhStates } from '@vivarium/timeline';
 import type { en } from './en.ts';
 import type { Message } from './message.ts';
 import { formatInteger } from './plural.ts';
-import { stateMessages } from './state-messages.ts';
 
 /** 简体中文。znode、zxid、leader、watch 等术语保留英文；session 为“会话”，ephemeral node 为“临时节点”。 */
 export const zh = {

@@ -1,8 +1,8 @@
+import { diagramNames, judgedEnsemble, shortNameIn } from '@vivarium/base';
 import type { EnsembleView, MemberView, StandingView } from '@vivarium/contract';
 import { countedState, drawnState, isStale, votersInSync } from '@vivarium/timeline';
 import type { Translate } from '../i18n/language.ts';
 import type { DrawnMember, Pair } from '../ring/ring-scene.tsx';
-import { diagramNames, shortNameIn } from '../short-names.ts';
 import type { GlyphKind } from '../ui/notes/glyph.tsx';
 
 /** The states of a member that takes its part in an ensemble. */
@@ -60,19 +60,6 @@ export function roleWord(member: MemberView, status: StandingView, t: Translate)
   const kind = glyphOf(member, status);
   if (kind === 'follower' && member.isShared) return t('member.shared');
   return t(`glyph.${kind}`);
-}
-
-/** Returns the members and their leader, as the judgements of a stop and of who is in sync take them. */
-export function judgedEnsemble({
-  members,
-  standing: { verdict, cuts },
-}: Pick<EnsembleView, 'members' | 'standing'>): Parameters<typeof votersInSync>[0] {
-  return {
-    members,
-    cuts,
-    leader: verdict.kind === 'led' ? verdict.leader : null,
-    isLeaderUnseen: verdict.kind === 'leaderUnseen',
-  };
 }
 
 /** Returns whether the member is one of the voters that the verdict counts as in sync. */

@@ -1,8 +1,7 @@
+import { lastedText, listNames } from '@vivarium/base';
 import type { EnsembleView, MemberView } from '@vivarium/contract';
 import { isDownUnlessRestarted, isVoter, type StateName, stateName } from '@vivarium/timeline';
 import { useLayoutEffect } from 'react';
-import { listNames } from '../failover/cause-sentence.ts';
-import { lastedText } from '../failover/outage-text.ts';
 import { type Translate, useTranslate } from '../i18n/language.ts';
 import { createStore, useStore } from '../store.ts';
 import { useClockValue } from '../stores/clock.ts';

@@ -1,5 +1,5 @@
+import { type Shorten, shortenerOf, shortNameIn } from '@vivarium/base';
 import { useMemo } from 'react';
-import { type Shorten, shortenerOf, shortNameIn } from '../short-names.ts';
 import { useStream } from './stream-store.ts';
 
 /** Returns a function that gives the short name of a member by its id. */

@@ -1,3 +1,4 @@
+import { causeSentence } from '@vivarium/base';
 import type { FailoverMark, FailoverSummary, FailoverView } from '@vivarium/contract';
 import { describe, expect, it } from 'vitest';
 import {
@@ -10,7 +11,6 @@ import { en } from '../../../src/pages/failover/en.ts';
 import { explain } from '../../../src/pages/failover/explanation.ts';
 import { timeAxis } from '../../../src/pages/failover/time-axis.ts';
 import { drawnVotes, type ReceivedVote, winningField } from '../../../src/pages/failover/votes.ts';
-import { causeSentence } from '../../../src/shared/failover/cause-sentence.ts';
 import { keyMarks, stepFrom } from '../../../src/shared/failover/key-marks.ts';
 import { translate } from '../../../src/shared/i18n/message.ts';
 import { english } from '../../english.ts';

@@ -1,10 +1,10 @@
+import { laterOutageMs, otherOutages } from '@vivarium/base';
 import type { ClientRecoveryView, FailoverSummary, MemberOutage } from '@vivarium/contract';
 import { expect, it } from 'vitest';
 import { totalCounts } from '../../../src/pages/failover/client-total.ts';
 import { en, type FailoverTranslate } from '../../../src/pages/failover/en.ts';
 import { explain } from '../../../src/pages/failover/explanation.ts';
 import { fittingText, spreadLabels } from '../../../src/pages/failover/fit-labels.ts';
-import { laterOutageMs, otherOutages } from '../../../src/pages/failover/outages.ts';
 import { formatTime } from '../../../src/shared/i18n/format.ts';
 import { english } from '../../english.ts';
 import { summary, whole } from './failovers.ts';

@@ -1,5 +1,5 @@
+import { recordedNames } from '@vivarium/base';
 import { expect, it } from 'vitest';
-import { recordedNames } from '../../../src/shared/failover/cause-sentence.ts';
 import { member } from '../ensemble/members.ts';
 import { summary } from './failovers.ts';
 

@@ -1,8 +1,8 @@
+import { boundsText, lastedText } from '@vivarium/base';
 import { expect, it } from 'vitest';
 import { liveChart, recordedChart } from '../../../src/pages/failover/chart.ts';
 import { timeAxis } from '../../../src/pages/failover/time-axis.ts';
 import { candidateAt } from '../../../src/pages/failover/votes.ts';
-import { boundsText, lastedText } from '../../../src/shared/failover/outage-text.ts';
 import { english } from '../../english.ts';
 import { ensemble, lost } from '../ensemble/members.ts';
 import { summary, whole } from './failovers.ts';

@@ -1,7 +1,6 @@
+import { causeSentence, outageText } from '@vivarium/base';
 import type { FailoverSummary } from '@vivarium/contract';
 import { expect, it } from 'vitest';
-import { causeSentence } from '../../../src/shared/failover/cause-sentence.ts';
-import { outageText } from '../../../src/shared/failover/outage-text.ts';
 import { english } from '../../english.ts';
 import { summary } from './failovers.ts';
 

@@ -1,6 +1,7 @@
+import { formatElapsed } from '@vivarium/base';
 import { describe, expect, it } from 'vitest';
 import { timeOf } from '../../../src/pages/failover/mark-list.tsx';
-import { formatElapsed, formatShortStamp, formatTime } from '../../../src/shared/i18n/format.ts';
+import { formatShortStamp, formatTime } from '../../../src/shared/i18n/format.ts';
 import { english } from '../../english.ts';
 
 describe('duration', () => {

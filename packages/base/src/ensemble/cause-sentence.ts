@@ -6,11 +6,12 @@ import {
   stateName,
   wasAlreadyOut,
 } from '@vivarium/timeline';
-import { formatElapsed } from '../i18n/format.ts';
-import type { Translate } from '../i18n/language.ts';
-import { shortNameIn } from '../short-names.ts';
-import type { NameOf } from './mark-sentence.ts';
+import { formatElapsed } from './elapsed.ts';
+import type { Translate } from './messages.ts';
 import { estimateText } from './outage-text.ts';
+import { shortNameIn } from './short-names.ts';
+
+export type NameOf = (id: number) => string;
 
 type AbsentMembers = NonNullable<FailoverSummary['cause']['absent']>;
 

@@ -6,12 +6,12 @@ import type {
   StandingView,
 } from '@vivarium/contract';
 import { isPartlySeen, startBoundsOf, stateName } from '@vivarium/timeline';
-import { causeSentence, recordedNames } from '../../shared/failover/cause-sentence.ts';
-import { outageText } from '../../shared/failover/outage-text.ts';
-import { formatElapsed } from '../../shared/i18n/format.ts';
-import type { Translate } from '../../shared/i18n/language.ts';
-import { diagramNames, shortenerOf } from '../../shared/short-names.ts';
-import type { FailoverTranslate } from './en.ts';
+import { causeSentence, recordedNames } from './cause-sentence.ts';
+import { formatElapsed } from './elapsed.ts';
+import type { HistoryTranslate } from './history-messages.ts';
+import type { Translate } from './messages.ts';
+import { outageText } from './outage-text.ts';
+import { diagramNames, shortenerOf } from './short-names.ts';
 
 /** One line of the list of elections and outages. */
 export interface ElectionRow {
@@ -31,7 +31,7 @@ export interface ElectionRow {
 interface Context {
   readonly ensemble: EnsembleView;
   readonly t: Translate;
-  readonly tFailover: FailoverTranslate;
+  readonly tFailover: HistoryTranslate;
 }
 
 type Span = NonNullable<StandingView['unobserved']>[number];

@@ -1,7 +1,7 @@
 import type { NoticeFacts } from '@vivarium/contract';
 import { type Bounds, estimateOutage, MINUTE_MS, type OutageEstimate } from '@vivarium/timeline';
-import { formatElapsed } from '../i18n/format.ts';
-import type { Translate } from '../i18n/language.ts';
+import { formatElapsed } from './elapsed.ts';
+import type { Translate } from './messages.ts';
 
 /** Formats the length of a write outage that has ended; null if it is unknown. */
 export function outageText(outage: Parameters<typeof estimateOutage>[0], t: Translate): string | null {

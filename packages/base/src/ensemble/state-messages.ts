@@ -1,5 +1,5 @@
 import { type StateName, type StateWords, stateClause, type Tense } from '@vivarium/timeline';
-import type { Message } from './message.ts';
+import type { Message } from '../message.ts';
 
 type StateMessages = Record<`glyph.${StateName}` | `members.${Tense}.${StateName}`, Message>;
 
