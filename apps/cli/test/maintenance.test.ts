@@ -3,6 +3,8 @@ import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { create, type ServedFile, serveFile } from '../../server/test/main/team/team-server.ts';
+import { examplesOf } from './manual/blocks.ts';
+import { isOutputShown } from './manual/output.ts';
 
 const LAUNCHER = join(import.meta.dirname, '../bin/vivarium.js');
 const YAML = `ensembles:
@@ -58,4 +60,15 @@ it.each<[string[], RegExp, ...string[]]>([
 ])('rejects %j with %s', async (args, message, ...caller) => {
   expect(await maintenance(args, ...caller)).toMatch(message);
   expect((await served.as('ops').get('/api/c/prod/maintenance')).json()).toMatchObject({ active: [] });
+});
+
+it.each(['guide', 'zh'])('prints the output that docs/%s/maintenance.md shows', async (folder) => {
+  const [example] = examplesOf(`docs/${folder}/maintenance.md`, 'console');
+  let printed = '';
+  for (const [, written = ''] of example?.commands.matchAll(/^vivarium maintenance(.*) --url/gm) ?? []) {
+    const words = written.replace('zk2', '127.0.0.1').match(/'[^']*'|\S+/g) ?? [];
+    const result = await maintenance(words.map((word) => word.replaceAll("'", '')));
+    printed += `${result.replace(/^0 /, '').replace(/127\.0\.0\.1:\d+/g, 'zk2:2181')}\n`;
+  }
+  expect(isOutputShown(printed, example?.output ?? 'no output'), printed).toBe(true);
 });
