@@ -13,7 +13,12 @@ import type { Visibility } from '../../auth/access/visibility.ts';
 import { isOpenAcl, isWider, isWiderForAnyone } from '../acl/acl-rules.ts';
 import type { RequestedAcls } from '../acl/own-login.ts';
 import { SequenceCounters } from '../jobs/sequence-counters.ts';
-import { type CurrentNode, type CurrentNodeResult, seenNode } from '../plans/current-node.ts';
+import {
+  type CurrentNode,
+  type CurrentNodeResult,
+  type CurrentReader,
+  seenNode,
+} from '../plans/current-node.ts';
 import { oldValueOf } from '../plans/excerpt.ts';
 import type { PlanDraft } from '../plans/plan-draft.ts';
 import { base64, contentOf, type ExpectedStat, type LeftOut } from '../plans/step.ts';
@@ -24,13 +29,12 @@ import { hasSameData, hasSameKind, missingParent, type WantedNode } from '../pla
 import { limitOfPath, TOO_LARGE_DATA } from '../znodes/write-limits.ts';
 import { planCounters } from './counter-steps.ts';
 
-const IN_FLIGHT = 128;
+const IN_FLIGHT = 512;
 /** A batch ends once its new values, and the present ones that it is expected to read, are this large. */
 const BATCH_BYTES = 4_194_304;
 
 export interface TargetOptions {
-  /** Reads a znode of the target. */
-  readonly read: (path: string) => Promise<CurrentNodeResult>;
+  readonly read: CurrentReader;
   /** Comparing a hidden value would confirm a guess. So would hashes, if the author chooses the ACLs of the source. */
   readonly visibility: Pick<Visibility, 'hides'> & Partial<Visibility>;
   /** Needed unless the ACLs of the source are in the tree now. */
@@ -121,9 +125,7 @@ export class TargetPlanner {
     }
     const possible = nodes.filter(({ path }) => !missing.has(path));
     const currentNodes = new Map<WantedNode, CurrentNodeResult>();
-    await inParallel(possible, IN_FLIGHT, async (node) =>
-      currentNodes.set(node, await this.#options.read(node.path)),
-    );
+    await inParallel(possible, IN_FLIGHT, async (node) => currentNodes.set(node, await this.#read(node)));
     const sizes = [...currentNodes.values()].map((each) =>
       each !== 'NOAUTH' && each?.value.is === 'known' ? each.stat.dataLength : 0,
     );
@@ -151,6 +153,21 @@ export class TargetPlanner {
     });
     planCounters(this.#draft, shortfalls);
     await this.#draft.flush();
+  }
+
+  /** Skips the ACL of a leaf that stays as it is, unless the source has an ACL to compare. */
+  #read(node: WantedNode): Promise<CurrentNodeResult> {
+    const { read, visibility, isExact } = this.#options;
+    if (node.acl !== null || node.hasChildren || node.isImplied || node.counter !== undefined)
+      return read(node.path);
+    return read(
+      node.path,
+      (current) =>
+        current.stat.numChildren > 0 ||
+        visibility.hides(node.path) ||
+        !hasSameKind(node, current) ||
+        !hasSameData(this.#adapted(node, current), current, isExact),
+    );
   }
 
   #adapted(node: WantedNode, current: CurrentNodeResult): WantedNode {

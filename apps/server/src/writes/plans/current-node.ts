@@ -6,7 +6,14 @@ import type { MaskPredicate } from '../../tree/masked-tree.ts';
 import { kindIn, type NodeKind } from '../../tree/node-kind.ts';
 import type { Replica } from '../../tree/replica.ts';
 import { type SeenAcl, type SeenValue, seenAcl, seenValue } from '../../tree/seen.ts';
-import { bulkReader, orNull, orRefusal, type Refusal, type TreeReader } from '../../tree/tree-reader.ts';
+import {
+  bulkReader,
+  type DataRead,
+  orNull,
+  orRefusal,
+  type Refusal,
+  type TreeReader,
+} from '../../tree/tree-reader.ts';
 import { hasMark, withoutMark } from '../acl/unfinished-mark.ts';
 import type { Job } from '../jobs/job.ts';
 import type { Sources } from '../jobs/read-subtree.ts';
@@ -15,6 +22,7 @@ import type { DeleteStep } from './step.ts';
 
 /** Up to this size, a value and its stat in a shared request cost less than a request for the stat alone. */
 const SMALL_VALUE_BYTES = 512;
+const UNREAD_ACL: SeenAcl = { is: 'unread', entries: null };
 
 /** A znode as it is now. */
 export interface CurrentNode {
@@ -30,6 +38,12 @@ export interface CurrentNode {
 /** A znode; null if it is missing, and `NOAUTH` if the server refuses even its stat. */
 export type CurrentNodeResult = CurrentNode | 'NOAUTH' | null;
 
+/** Decides from the rest of a znode whether its ACL must be read. */
+type AclTest = (node: CurrentNode) => boolean;
+
+/** Reads a znode of a plan's target. It may leave the ACL unread if `needsAcl` says so. */
+export type CurrentReader = (path: string, needsAcl?: AclTest) => Promise<CurrentNodeResult>;
+
 /** Returns a znode as a planner gets it. Only the job that writes needs the real value, for its undo. */
 export function seenNode(
   path: string,
@@ -41,24 +55,50 @@ export function seenNode(
 }
 
 /** Reads a znode from the ensemble. */
-export async function readCurrent(
-  { tree, kindOf }: Pick<Sources, 'tree' | 'kindOf'>,
+export function readCurrent(
+  sources: Pick<Sources, 'tree' | 'kindOf'>,
   path: string,
   withData = true,
 ): Promise<CurrentNodeResult> {
-  try {
-    const [read, list] = await Promise.all([withData ? tree.data(path) : 'NOAUTH', tree.acl(path)] as const);
-    if (read === 'NONODE' || list === 'NONODE') return null;
-    // A write that expects the older stat fails if the znode changed between the two reads.
-    const stat = olderOf(orNull(read)?.stat, orNull(list)?.stat) ?? (await tree.stat(path));
-    if (typeof stat === 'string') return stat === 'NONODE' ? null : stat;
-    const value: SeenValue = withData ? valueOfRead(orNull(read)?.data) : { is: 'unread' };
-    return nodeOf(stat, await kindOf(path, stat), value, orNull(list)?.acl ?? null);
-  } catch (error) {
-    // No znode exists at an invalid path.
-    if (error instanceof ZooKeeperError && error.codeName === 'BADARGUMENTS') return null;
-    throw error;
+  return withAcl(sources, path, withData ? sources.tree.data(path) : null).catch(missingIfInvalid);
+}
+
+/** Like `readCurrent`, but reads the value first. Values can share a request, whereas each ACL takes its own. */
+async function readValueFirst(
+  sources: Pick<Sources, 'tree' | 'kindOf'>,
+  path: string,
+  needsAcl: AclTest,
+): Promise<CurrentNodeResult> {
+  const read = await sources.tree.data(path);
+  if (read === 'NONODE') return null;
+  if (read !== 'NOAUTH') {
+    const { stat, data } = read;
+    const made = await sources.kindOf(path, stat);
+    const node = { stat, made, value: valueOfRead(data), acl: UNREAD_ACL, isUnfinished: false };
+    if (!needsAcl(node)) return node;
   }
+  return withAcl(sources, path, read);
+}
+
+/** @param data the read of the value, which may be in flight; null if the value is not wanted */
+async function withAcl(
+  { tree, kindOf }: Pick<Sources, 'tree' | 'kindOf'>,
+  path: string,
+  data: Promise<DataRead | Refusal> | DataRead | Refusal | null,
+): Promise<CurrentNodeResult> {
+  const [read, list] = await Promise.all([data ?? 'NOAUTH', tree.acl(path)] as const);
+  if (read === 'NONODE' || list === 'NONODE') return null;
+  // A write that expects the older stat fails if the znode changed between the two reads.
+  const stat = olderOf(orNull(read)?.stat, orNull(list)?.stat) ?? (await tree.stat(path));
+  if (typeof stat === 'string') return stat === 'NONODE' ? null : stat;
+  const value: SeenValue = data === null ? { is: 'unread' } : valueOfRead(orNull(read)?.data);
+  return nodeOf(stat, await kindOf(path, stat), value, orNull(list)?.acl ?? null);
+}
+
+/** No znode exists at an invalid path. */
+function missingIfInvalid(error: unknown): null {
+  if (error instanceof ZooKeeperError && error.codeName === 'BADARGUMENTS') return null;
+  throw error;
 }
 
 /** Like `readCurrent`, but saves the request for the ACL if the stat proves that it is still the open one. */
@@ -88,12 +128,12 @@ function olderOf(ofData: Stat | undefined, ofAcl: Stat | undefined): Stat | unde
 }
 
 /** Returns `readCurrent` for the many znodes of a plan: it reads in batches, and waits through a lost connection. */
-export function currentReaderOf(
-  job: Job,
-  { tree, kindOf }: Sources,
-): (path: string) => Promise<CurrentNodeResult> {
+export function currentReaderOf(job: Job, { tree, kindOf }: Sources): CurrentReader {
   const sources = { tree: bulkReader(tree, job.reading()), kindOf };
-  return (path) => job.withRetry(() => readCurrent(sources, path));
+  return (path, needsAcl) =>
+    job.withRetry(() =>
+      needsAcl ? readValueFirst(sources, path, needsAcl).catch(missingIfInvalid) : readCurrent(sources, path),
+    );
 }
 
 /** Reads the replica itself, because a `TreeReader` would mask the digest ids that a plan compares. */
