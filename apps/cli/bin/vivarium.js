@@ -8,16 +8,28 @@ if (process.env.UV_THREADPOOL_SIZE === undefined)
   process.env.UV_THREADPOOL_SIZE = String(4 * MEMBERS_MAX + 8);
 
 const { existsSync } = require('node:fs');
-const { enableCompileCache } = require('node:module');
 const { join } = require('node:path');
 const { pathToFileURL } = require('node:url');
 
-const apart = ['status', 'import'].find((name) => name === process.argv[2]);
-const entry = join(__dirname, '..', 'dist', 'packed', apart ? `${apart}-main.cjs` : 'main.js');
+// These commands run for long, and calls between ES modules are the fastest. For the others, the start matters more.
+const SERVERS = ['up', 'serve', 'demo', 'open', 'server'];
+const [command = ''] = process.argv.slice(2);
+const isServer = SERVERS.includes(command);
+const dist = join(__dirname, '..', 'dist');
+const entry = join(
+  dist,
+  'packed',
+  isServer ? 'main.js' : `${command === 'status' ? command : 'short'}-main.cjs`,
+);
 
+// The default place of a cache is shared with other users, so keep them beside the code. Nothing is kept if that
+// directory is read-only.
 async function load() {
+  if (!isServer)
+    return require('./code-cache.js').requireCached(entry, join(dist, 'code-cache'), process.argv.slice(2));
+  require('node:module').enableCompileCache(join(dist, 'compile-cache'));
   // `import` takes a URL: it would read C: as a scheme, and # as the start of a fragment.
-  return apart ? require(entry) : import(pathToFileURL(entry).href);
+  return import(pathToFileURL(entry).href);
 }
 
 if (!existsSync(entry)) {
@@ -30,9 +42,6 @@ if (!existsSync(entry)) {
   );
   process.exit(1);
 }
-// The default place of the cache is shared with other users, so keep it beside the code. Nothing is kept if that
-// directory is read-only.
-enableCompileCache(join(__dirname, '..', 'dist', 'compile-cache'));
 load()
   .then(({ runCommandLine }) => runCommandLine(process.argv.slice(2)))
   .then((code) => {

@@ -21,7 +21,7 @@ function loadedBy(entry: string): string {
 const LARGE_PARTS = ['FST_ERR_', 'ajv/dist/runtime', 'DataTree = class'];
 const largePartsIn = (code: string): string[] => LARGE_PARTS.filter((part) => code.includes(part));
 
-it.each(['main.js', 'status-main.cjs', 'cli.js', 'zk-server.js'])(
+it.each(['main.js', 'status-main.cjs', 'short-main.cjs', 'short-main-session.cjs', 'zk-server.js'])(
   '%s of the bundle loads no web server, schema compiler or ZooKeeper server',
   (entry) => {
     expect(largePartsIn(loadedBy(entry))).toEqual([]);
@@ -29,12 +29,12 @@ it.each(['main.js', 'status-main.cjs', 'cli.js', 'zk-server.js'])(
 );
 
 it('a direct import loads no web server or schema compiler', () => {
-  expect(loadedBy('import-main-direct-api.cjs')).not.toMatch(/FST_ERR_|ajv\/dist\/runtime/);
+  expect(loadedBy('short-main-direct.cjs')).not.toMatch(/FST_ERR_|ajv\/dist\/runtime/);
 });
 
 it('a direct import loads no health rules, which none of its routes needs', () => {
   expect(loadedBy('up.js')).toContain('HealthEngine = class');
-  expect(loadedBy('import-main-direct-api.cjs')).not.toContain('HealthEngine = class');
+  expect(loadedBy('short-main-direct.cjs')).not.toContain('HealthEngine = class');
 });
 
 it('the bundle of vivarium up has the parts that other commands must not load', () => {
@@ -47,10 +47,10 @@ it('the separate entry of status prints the help of that command', () => {
   expect(printed.trim()).toBe(helpOf(STATUS));
 });
 
-it('keeps compiled code beside the program, where no other user can replace it', () => {
+it('keeps the compiled code of servers beside the program, where no other user can replace it', () => {
   const launcher = join(import.meta.dirname, '../bin/vivarium.js');
   const script = `require(${JSON.stringify(launcher)}); console.error(require('node:module').getCompileCacheDir())`;
-  const { stderr } = spawnSync(process.execPath, ['-e', script, 'vivarium', '--version'], {
+  const { stderr } = spawnSync(process.execPath, ['-e', script, 'vivarium', 'up', '--help'], {
     env: {},
     encoding: 'utf8',
   });

@@ -127,8 +127,14 @@ it('starts the program from a path that is no valid URL', async () => {
     join(folder, 'dist', 'packed', 'main.js'),
     "export const runCommandLine = () => console.log('started');",
   );
+  writeFileSync(
+    join(folder, 'dist', 'packed', 'short-main.cjs'),
+    "exports.runCommandLine = () => console.log('started');",
+  );
   writeFileSync(join(folder, 'package.json'), '{ "type": "module" }');
-  expect((await run(process.execPath, [join(folder, 'bin', 'vivarium.js')])).stdout).toBe('started\n');
+  const launcher = join(folder, 'bin', 'vivarium.js');
+  for (const command of ['up', 'export'])
+    expect((await run(process.execPath, [launcher, command])).stdout).toBe('started\n');
 });
 
 it.each([

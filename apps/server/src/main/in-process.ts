@@ -19,6 +19,7 @@ import { transferRoutes } from '../http/routes/transfer.ts';
 import { type ConnectedEnsemble, withWatch } from '../source/connection/connected-ensemble.ts';
 import { inheritLock, type OpenedState, twinFolders } from '../storage/state/open-state.ts';
 import { auditedChange } from '../writes/guard/audited-change.ts';
+import { convertForCommand } from '../writes/transfer/convert-apart.ts';
 import { type Core, openCore } from './core-services.ts';
 import type { MonitoringOptions } from './monitoring-services.ts';
 import { openConnected, type PageOptions } from './open-connected.ts';
@@ -104,7 +105,9 @@ async function connect(
   };
   const added = stack.use(new AddedEnsembles(idle, { dataDir, print: log, log }));
   const add = async (given: MonitoringOptions): Promise<Parts> => {
-    const ensemble = { ...given, watched: { ...given.watched, isOneShot: !observes } };
+    // A command that only reads or writes needs no exact times of elections, which take a session at each member.
+    const watched = observes ? given.watched : { ...given.watched, isOneShot: true, busyPollMs: undefined };
+    const ensemble = { ...given, watched };
     return partsOf(await openCore(ensemble, shared, stack), ensemble);
   };
   const beforeServing = async ({ state }: OpenedState): Promise<void> => {
@@ -147,6 +150,7 @@ function partsOf(opened: Core, options: MonitoringOptions) {
       alerts: { report: () => undefined, sendEvent: () => undefined },
       past: { treeAt: async (at) => (await monitoring()).past.treeAt(at) },
     });
+    services.uploads.convert = convertForCommand;
     core.comparable.set(core.name, services.ensembleHandles.current);
     return { ...core, ...services };
   });

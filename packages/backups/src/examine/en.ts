@@ -4,8 +4,7 @@ import { clock, countOf, hex, type MissingRange, opOf } from './finding-texts.ts
 
 type Names = readonly string[];
 
-const LIST = new Intl.ListFormat('en');
-const list = (names: Names): string => LIST.format(names);
+const list = (names: Names): string => new Intl.ListFormat('en').format(names);
 const is = (names: Names, one: string, other: string): string =>
   `${list(names)} ${names.length === 1 ? one : other}`;
 const missing = (range: MissingRange): string => {

@@ -81,11 +81,13 @@ export function packConfig(folder: string, main = ENTRIES.main): InlineConfig {
  * Returns the configuration that adds CommonJS files to the bundle in `folder`.
  * @param prefix begins the names of the shared chunks
  * @param entries the source file of each entry, relative to the repository
+ * @param layers modules that get one chunk with all that they import, apart from what an earlier layer has
  */
 export function commonJsConfig(
   folder: string,
   prefix: string,
   entries: Record<string, string>,
+  layers: Record<string, RegExp> = {},
 ): InlineConfig {
   const config = packConfig(folder);
   return {
@@ -98,14 +100,20 @@ export function commonJsConfig(
         input: Object.fromEntries(Object.entries(entries).map(([name, file]) => [name, join(root, file)])),
         // Otherwise an entry would also export what the other chunks need from it.
         preserveEntrySignatures: 'strict',
+        // A layer may contain a module that other commands load only on demand.
+        checks: { ineffectiveDynamicImport: false },
         output: {
           format: 'cjs',
           entryFileNames: '[name].cjs',
           chunkFileNames: `${prefix}-[name].cjs`,
           // A single entry loads these modules at once, so chunks that are loaded later must not split them up.
           codeSplitting: {
-            groups: Object.keys(entries).length === 1 ? [{ name: 'start', tags: ['$initial'] }] : [],
+            groups: [
+              ...(Object.keys(entries).length === 1 ? [{ name: 'start', tags: ['$initial' as const] }] : []),
+              ...Object.entries(layers).map(([name, test]) => ({ name, test })),
+            ],
           },
+          dynamicImportInCjs: false,
           strict: true,
           comments: false,
         },

@@ -4,13 +4,23 @@ import { build } from 'vite';
 import { commonJsConfig, NOTICES, packConfig } from './pack-config.ts';
 import { root } from './run.ts';
 
+/** Without these, an import would open over a hundred small chunks. */
+const LAYERS = {
+  session: /cli[\\/]src[\\/]commands[\\/]cli[\\/]cli\.ts$/,
+  direct: /cli[\\/]src[\\/]client[\\/]direct-api\.ts$/,
+};
+
 /**
- * Packs a short command once more by itself. Opening the chunks that it shares with other commands would take at least
- * a quarter of its time. It is CommonJS, because an `import` of a built-in module loads all of its lazy parts.
+ * Packs the commands that end soon once more. They are CommonJS, because an `import` of a built-in module loads all of
+ * its lazy parts, and because `apps/cli/bin/code-cache.js` can only load scripts.
  */
-async function addApart(folder: string, command: string): Promise<void> {
-  const name = `${command}-main`;
-  await build(commonJsConfig(folder, name, { [name]: `apps/cli/src/${name}.ts` }));
+async function addShort(
+  folder: string,
+  name: string,
+  source: string,
+  layers: Record<string, RegExp> = {},
+): Promise<void> {
+  await build(commonJsConfig(folder, name, { [name]: `apps/cli/src/${source}` }, layers));
 }
 
 /**
@@ -29,5 +39,9 @@ function addMissingLicences(notices: string): void {
 const [folder, main] = process.argv.slice(2);
 if (folder === undefined) throw new Error('Usage: node pack.ts FOLDER [MAIN]');
 await build(packConfig(folder, main));
-await Promise.all([addApart(folder, 'status'), addApart(folder, 'import')]);
+// Opening the chunks that `status` shares with other commands would take at least a quarter of its time.
+await Promise.all([
+  addShort(folder, 'status-main', 'status-main.ts'),
+  addShort(folder, 'short-main', 'main.ts', LAYERS),
+]);
 addMissingLicences(join(folder, NOTICES));

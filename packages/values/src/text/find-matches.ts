@@ -23,12 +23,9 @@ const JSON_STRING = /("[^"\\]*(?:\\.[^"\\]*)*")(\s*:)?/g;
 /** Chinese and Japanese have no blanks between words, so their characters end a name. */
 const LETTER = String.raw`(?:(?![\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}])[\p{L}\p{N}\p{M}_])`;
 /** A place within a word, beside a hyphen that joins two, or beside a dot between digits. */
-const WITHIN_WORD = new RegExp(
-  String.raw`(?<=${LETTER})-?${LETTER}|(?<=${LETTER}-)${LETTER}|(?<=\d)\.\d|(?<=\d\.)\d`,
-  'uy',
-);
+const WITHIN_WORD = String.raw`(?<=${LETTER})-?${LETTER}|(?<=${LETTER}-)${LETTER}|(?<=\d)\.\d|(?<=\d\.)\d`;
 /** A dot continues a name that has dots itself, such as that of a host. */
-const WITHIN_DOTTED = new RegExp(`(?<=${LETTER})[-.]?${LETTER}|(?<=${LETTER}[-.])${LETTER}`, 'uy');
+const WITHIN_DOTTED = `(?<=${LETTER})[-.]?${LETTER}|(?<=${LETTER}[-.])${LETTER}`;
 /** A place after an escaped separator, such as `\n` or `%2F`. */
 const AFTER_ESCAPE = /(?<=\\[nrt]|%[\dA-F]{2})/y;
 /** A place between the code points of one character: before an accent or a skin tone, or at a joiner. */
@@ -48,7 +45,8 @@ export function findMatches(
     place.lastIndex = offset;
     return place.test(text);
   };
-  const withinWord = /\w\.\w/.test(query) ? WITHIN_DOTTED : WITHIN_WORD;
+  // Parsing these at load time would delay every command by milliseconds. The engine caches them by their text.
+  const withinWord = new RegExp(/\w\.\w/.test(query) ? WITHIN_DOTTED : WITHIN_WORD, 'uy');
   const matches: TextMatch[] = [];
   let insideWords = 0;
   for (let found = pattern.exec(text); found !== null; found = pattern.exec(text)) {

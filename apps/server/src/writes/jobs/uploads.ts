@@ -45,7 +45,7 @@ export class UploadStore {
   readonly #dir: string;
   readonly #wallMs: () => number;
   readonly #missing: (id: string) => FaultError;
-  /** Tests replace this, because starting a process for each upload is slow. */
+  /** Commands and tests replace this, because starting a process for each upload is slow. */
   convert: (from: string, to: string, choice: UploadChoice, isByViewer: boolean) => Promise<Conversion> =
     convertApart;
   /** The source from which the server made an upload. A preview stores it in its job, so memory is enough. */

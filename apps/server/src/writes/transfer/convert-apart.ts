@@ -1,17 +1,19 @@
 import { fork } from 'node:child_process';
-import { rm } from 'node:fs/promises';
+import { rm, stat } from 'node:fs/promises';
 import { getHeapStatistics } from 'node:v8';
 import type { Fault } from '@vivarium/contract';
 import { FaultError, tooLarge } from '../../base/faults.ts';
 import { SerialQueue } from '../../base/serial-queue.ts';
 import type { UploadChoice } from './parsed-node.ts';
-import type { Conversion } from './upload-file.ts';
+import { type Conversion, convertUpload } from './upload-file.ts';
 
 const PROGRAM = new URL('./upload-process.ts', import.meta.url);
 const TIMEOUT_MS = 600_000;
 const HEAP_FLAG = /^--max[-_]old[-_]space[-_]size=/;
 /** Exit code of Node.js on Windows when the heap is full; elsewhere it ends with SIGABRT. */
 const ABORTED = 134;
+/** Gzip and ZIP expand a file at most about a thousandfold, so the text of this one still fits a small heap. */
+const SMALL_BYTES = 16_384;
 
 /** The one message that the process sends. */
 export type ConversionResult =
@@ -35,6 +37,16 @@ export function convertApart(
   return queues[isByViewer ? 'viewers' : 'others'].run(() =>
     run(from, to, choice).finally(() => rm(`${to}.scratch`, { force: true })),
   );
+}
+
+/**
+ * Converts an upload for a command, where starting a process would take a third of a small import's time. Only a file
+ * that could fill the heap is converted apart. A directory cannot, because its files are read one at a time.
+ */
+export async function convertForCommand(from: string, to: string, choice: UploadChoice): Promise<Conversion> {
+  if (choice.packed !== 'folder' && (await stat(from)).size > SMALL_BYTES)
+    return convertApart(from, to, choice);
+  return convertUpload(from, to, choice);
 }
 
 function run(from: string, to: string, choice: UploadChoice): Promise<Conversion> {

@@ -23,7 +23,7 @@ export interface WatchedEnsemble {
    * If it is set, the dashboard also causes fewer log lines on the members. Each regular poll sends only one
    * four-letter command, and each member is also checked with reads over a session, which members do not log.
    */
-  readonly busyPollMs?: number;
+  readonly busyPollMs?: number | undefined;
   /** Time span that one bar of the transaction timeline covers. Default: `pollIntervalMs`. */
   readonly txnBucketMs?: number;
   /** Audit logs of the members, which name the addresses of their clients. Default: none. */
