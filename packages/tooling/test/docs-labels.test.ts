@@ -11,9 +11,12 @@ function textsIn(language: string): RegExp[] {
     `^apps/(web|server)/src/(.*[/-]${language}(-\\w+)?|.*(sign-in|texts)[^/]*)\\.ts$`,
   );
   const states = `packages/timeline/src/readers/${language === 'zh' ? 'chinese' : 'english'}-states.ts`;
+  // The dashboard shares these English texts with the commands.
+  const isShared = (file: string): boolean =>
+    language === 'en' && /^packages\/base\/src\/.*messages\.ts$/.test(file);
   return (
     sources
-      .filter((file) => isTexts.test(file) || file === states)
+      .filter((file) => isTexts.test(file) || file === states || isShared(file))
       .flatMap((file) => [...text(file).matchAll(/(['"`])((?:\\.|(?!\1).)*)\1(:?)/g)])
       .filter(([, , , colonOfKey]) => colonOfKey === '')
       .map(([, , content = '']) => content.replaceAll('\\', '').split(PLACEHOLDER))

@@ -75,7 +75,7 @@ export const en = {
     symptom: 'Symptom',
     part: 'Includes',
     procedure: (name: Procedure) =>
-      `Before you change a member, read "${PROCEDURES[name]}" in the manual (Fixes).`,
+      `Before you change a member, read "${PROCEDURES[name]}" in the manual (Rolling restarts and data recovery).`,
     subject: 'Subject',
     evidence: 'Evidence',
     source: 'Source',

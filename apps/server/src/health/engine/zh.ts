@@ -70,7 +70,7 @@ export const zh: typeof en = {
     timesSeen: (n) => `检查期间出现了 ${count(n)} 次`,
     symptom: '症状',
     part: '包括',
-    procedure: (name) => `改动成员之前，请先阅读手册“处理方法”中的“${PROCEDURES[name]}”。`,
+    procedure: (name) => `改动成员之前，请先阅读手册“滚动重启与数据恢复”中的“${PROCEDURES[name]}”。`,
     subject: '对象',
     evidence: '依据',
     source: '来源',

@@ -131,7 +131,7 @@ export const en = {
   'folder.download':
     'Download the backup, then create the data directory. This command never overwrites an existing directory.',
   'folder.follow':
-    'For ZooKeeper, follow “Restore the ensemble” on the Fixes page of the manual, which saves the current data first. Do not stop any member beforehand.',
+    'For ZooKeeper, follow “Restore the ensemble” in the manual (Rolling restarts and data recovery), which saves the current data first. Do not stop any member beforehand.',
   'folder.loss': ({ time }) => `All writes after ${time} will be lost.`,
   'folder.sessions': 'All sessions will end, and their ephemeral znodes will be deleted.',
   'folder.checking': 'Checking for applications that could be harmed by an older tree…',

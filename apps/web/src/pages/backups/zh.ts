@@ -128,7 +128,7 @@ export const zh: Record<keyof typeof en, Message> = {
   'folder.run': '在运行 Vivarium 的机器上生成数据目录。该命令不会覆盖已有目录。',
   'folder.download': '先下载备份，再生成数据目录。该命令不会覆盖已有目录。',
   'folder.follow':
-    '对于 ZooKeeper，请按手册“处理方法”中的“恢复整个集群”操作，在此之前不要停止任何成员。该流程会先保存现有数据。',
+    '对于 ZooKeeper，请按手册“滚动重启与数据恢复”中的“恢复整个集群”操作，在此之前不要停止任何成员。该流程会先保存现有数据。',
   'folder.loss': ({ time }) => `${time} 之后的写入都会丢失。`,
   'folder.sessions': '所有会话都会结束，其临时节点随之消失。',
   'folder.checking': '正在检查较早的节点树会影响哪些应用…',
