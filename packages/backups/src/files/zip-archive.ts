@@ -1,8 +1,9 @@
 import { isAscii } from 'node:buffer';
-import { close, closeSync, createReadStream, fstatSync, openSync, readSync } from 'node:fs';
+import { close, closeSync, createReadStream, fstatSync, openSync } from 'node:fs';
 import { crc32, inflateRawSync } from 'node:zlib';
 import type { Entry, ZipFile } from 'yauzl';
 import type { ArchiveEntry } from './archive-entry.ts';
+import { ReadAhead } from './read-ahead.ts';
 import { guessEncoding, type NameEncoding } from './zip-names.ts';
 
 const UNIX_TYPE = 0o170000;
@@ -27,21 +28,21 @@ export interface ZipEntry extends ArchiveEntry {
 /** An open ZIP file, also in the format zip64. Its methods throw if the file is damaged. */
 export class ZipArchive {
   readonly #zip: ZipFile;
-  readonly #fd: number;
+  readonly #file: ReadAhead;
 
-  private constructor(zip: ZipFile, fd: number) {
-    this.#fd = fd;
+  private constructor(zip: ZipFile, file: ReadAhead) {
+    this.#file = file;
     this.#zip = zip;
   }
 
   static async open(path: string): Promise<ZipArchive> {
     const { default: yauzl } = await import('yauzl');
     const fd = openSync(path, 'r');
+    const file = new ReadAhead(fd);
     const reader = new (class extends yauzl.RandomAccessReader {
       override _readStreamForRange = (start: number, end: number) =>
         createReadStream(path, { start, end: end - 1 });
       override close = (done: (error: Error | null) => void) => close(fd, done);
-      /** Each entry needs three tiny reads, and a trip through the thread pool takes much longer than each. */
       override read(
         into: Buffer,
         offset: number,
@@ -50,7 +51,9 @@ export class ZipArchive {
         done: (error: Error | null, bytes?: number) => void,
       ): void {
         try {
-          setImmediate(done, null, readSync(fd, into, offset, length, position));
+          // Other work gets its turn whenever the disk is read.
+          const defer = file.has(position, length) ? process.nextTick : setImmediate;
+          defer(done, null, file.read(into.subarray(offset, offset + length), position));
         } catch (error) {
           done(error as Error);
         }
@@ -60,7 +63,7 @@ export class ZipArchive {
       const options = { autoClose: false, decodeStrings: false };
       return new ZipArchive(
         await yauzl.fromRandomAccessReaderPromise(reader, fstatSync(fd).size, options),
-        fd,
+        file,
       );
     } catch (error) {
       closeSync(fd);
@@ -124,7 +127,7 @@ export class ZipArchive {
     const { compressedSize, uncompressedSize } = packed;
     const { fileDataStart } = await this.#zip.readLocalFileHeaderPromise(packed, { minimal: true });
     const raw = Buffer.alloc(compressedSize);
-    readSync(this.#fd, raw, 0, compressedSize, fileDataStart);
+    this.#file.read(raw, fileDataStart);
     const isStored = !packed.isCompressed() || compressedSize === 0;
     const data = isStored ? raw : inflateRawSync(raw, { maxOutputLength: uncompressedSize || 1 });
     if (data.length !== uncompressedSize || crc32(data) !== packed.crc32)

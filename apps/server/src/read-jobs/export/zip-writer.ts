@@ -73,9 +73,10 @@ export class ZipWriter {
 }
 
 function fields(...all: readonly Field[]): Uint8Array {
-  const written: number[] = [];
-  for (const [value, bytes] of all) for (let at = 0; at < bytes; at += 1) written.push(value >>> (8 * at));
-  return new Uint8Array(written);
+  const written = Buffer.allocUnsafe(all.reduce((sum, field) => sum + field[1], 0));
+  let end = 0;
+  for (const [value, bytes] of all) for (let at = 0; at < bytes; at += 1) written[end++] = value >>> (8 * at);
+  return written;
 }
 
 /** Returns a time in UTC in the format of DOS, which begins in 1980. */
