@@ -12,6 +12,7 @@ import { startChromium } from '../harness/chromium.ts';
 import { Vivarium } from '../harness/vivarium-up.ts';
 import { takeOnApache } from './apache.ts';
 import { filmFailover } from './failover.ts';
+import { takeTasks } from './tasks.ts';
 
 const PATIENCE_MS = 180_000;
 /** Time for lazy parts, fonts and the first live figures of a page. */
@@ -196,6 +197,12 @@ async function withDemo(browser: Browser, take: typeof takeDemo, ...flags: strin
 
 const SCENES: Readonly<Record<string, (browser: Browser) => Promise<void>>> = {
   demo: (browser) => withDemo(browser, takeDemo, '--demo', 'small'),
+  tasks: (browser) =>
+    withDemo(
+      browser,
+      async (_browser, vivarium) => takeTasks(await newPage(browser, vivarium, 'en-US'), vivarium, capture),
+      ...['--demo', 'small', '--backup-every', '1m'],
+    ),
   incidents: (browser) =>
     withDemo(browser, takeIncidents, '--demo', 'large', '--backup-every', '1m', '--set', 'snapCount=1000'),
   apache: async (browser) =>
