@@ -15,12 +15,11 @@ const { pathToFileURL } = require('node:url');
 const SERVERS = ['up', 'serve', 'demo', 'open', 'server'];
 const [command = ''] = process.argv.slice(2);
 const isServer = SERVERS.includes(command);
+// With these flags, `status` needs the dashboard's services, which its own bundle leaves out to start quickly.
+const isPlainStatus =
+  command === 'status' && !process.argv.some((word) => /^--(watch|safe-to-stop|wait)(=|$)/.test(word));
 const dist = join(__dirname, '..', 'dist');
-const entry = join(
-  dist,
-  'packed',
-  isServer ? 'main.js' : `${command === 'status' ? command : 'short'}-main.cjs`,
-);
+const entry = join(dist, 'packed', isServer ? 'main.js' : `${isPlainStatus ? 'status' : 'short'}-main.cjs`);
 
 // The default place of a cache is shared with other users, so keep them beside the code. Nothing is kept if that
 // directory is read-only.

@@ -25,7 +25,7 @@ import type { Command } from './flags/command.ts';
 /** All commands, in the order of `vivarium --help`. A command's code is imported only when it runs. */
 export const COMMANDS: Readonly<Record<string, Command>> = {
   up: { ...UP, load: () => import('./commands/up/up.ts') },
-  status: { ...STATUS, load: () => import('./commands/status/status.ts') },
+  status: { ...STATUS, load: () => import('./commands/status/dispatch.ts') },
   doctor: { ...DOCTOR, load: () => import('./commands/doctor/doctor.ts') },
   maintenance: { ...MAINTENANCE, load: () => import('./commands/maintenance/maintenance.ts') },
   open: { ...OPEN, load: () => import('./commands/open/open.ts') },

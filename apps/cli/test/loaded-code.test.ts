@@ -28,6 +28,12 @@ it.each(['main.js', 'status-main.cjs', 'short-main.cjs', 'short-main-session.cjs
   },
 );
 
+it('a plain status loads no code of --watch or --safe-to-stop', () => {
+  const parts = /ChangeLines = class|function checkStop|Write downtime|Do not stop/g;
+  expect(new Set(loadedBy('dispatch.js').match(parts)).size).toBeGreaterThan(1);
+  expect(loadedBy('status-main.cjs').match(parts)).toBeNull();
+});
+
 it('a direct import loads no web server or schema compiler', () => {
   expect(loadedBy('short-main-direct.cjs')).not.toMatch(/FST_ERR_|ajv\/dist\/runtime/);
 });

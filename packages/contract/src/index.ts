@@ -89,6 +89,7 @@ export type * from './connections/demo.ts';
 export type * from './connections/ensembles.ts';
 export type * from './connections/served-ensemble.ts';
 export type * from './ensemble/ensemble.ts';
+export type * from './ensemble/live-status.ts';
 export type * from './ensemble/non-members.ts';
 export type * from './ensemble/status-report.ts';
 export type { VerdictView } from './ensemble/verdict.ts';

@@ -268,6 +268,11 @@ export class EnsembleObserver {
     this.poller.hurry();
   }
 
+  /** See `StatusPoller.pollOnce`. */
+  pollOnce(): void {
+    this.poller.pollOnce();
+  }
+
   /** Sends a four-letter command to a member in place of its next `srvr` poll, so that it adds no load. */
   inTurn(id: number, word: string, ask?: Ask): Promise<Answer> {
     return this.poller.inTurn(id, word, ask);

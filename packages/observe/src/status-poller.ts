@@ -134,6 +134,11 @@ export class StatusPoller {
     this.pace.hurry();
   }
 
+  /** Sends one additional `srvr` to each member that has no command pending. */
+  pollOnce(): void {
+    if (this.pace.isRunning) for (const each of this.watched) void this.poll(each, true);
+  }
+
   /**
    * Records when a member closed our monitoring connection or stopped answering reads on it. If `srvr` later confirms
    * an outage, this time is used as the start of the outage.

@@ -87,10 +87,12 @@ export { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from './model/time-units.ts';
 export { hasQuorum, isPartlySeen, marginOf, type Verdict } from './model/verdict.ts';
 export { type CastFacts, compareVotes } from './model/vote-order.ts';
 export {
+  BEHIND_MS,
   BLIP_MS,
   ELECTION_MS,
   LATE_MS,
   PROMPT_MS,
+  READ_MS,
   SHORT_STOP_MS,
   STRAGGLERS_MS,
   TICK_MS,

@@ -44,6 +44,7 @@ import { recipeRoutes } from './routes/recipes.ts';
 import { seriesRoutes } from './routes/series.ts';
 import { sessionRoutes } from './routes/sessions.ts';
 import { shellRoutes } from './routes/shell.ts';
+import { statusRoutes } from './routes/status.ts';
 import { jobStreamRoutes, streamRoutes } from './routes/stream.ts';
 import { transferReadingRoutes, transferRoutes } from './routes/transfer.ts';
 import { treeReadingRoutes, treeRoutes } from './routes/tree.ts';
@@ -70,6 +71,7 @@ const ENSEMBLE_ROUTES = [
   auditRoutes,
   jobRoutes,
   ensembleRoutes,
+  statusRoutes,
   demoRoutes,
   applicationRoutes,
   recipeRoutes,

@@ -41,6 +41,7 @@ const RESOURCES: Partial<Record<keyof typeof ROUTES, (parts: Parts) => Promise<R
     const shells = stack.use(new ShellSessions(await jobs()));
     return (await import('../http/routes/shell.ts')).shellRoutes({ shells });
   },
+  status: async ({ core }) => (await import('../http/routes/status.ts')).statusRoutes(core),
   past: async ({ monitoring, jobs }) =>
     (await import('../http/routes/past.ts')).pastRoutes({ ...(await monitoring()), ...(await jobs()) }),
   health: async ({ monitoring }) =>

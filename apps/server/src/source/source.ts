@@ -51,7 +51,7 @@ export interface Status {
   /** The polled members, with the ids that the page uses for them. Updated in place when server ids become known. */
   readonly members: readonly PolledMember[];
   readonly serverIds: ServerIds;
-  readonly membership: Pick<MembershipTracker, 'offer' | 'tryPorts'>;
+  readonly membership: Pick<MembershipTracker, 'offer' | 'tryPorts' | 'refresh' | 'settled'>;
   readonly viewModel: EnsembleViewModel;
   /** Whether members report their own events, such as opened and closed sessions. */
   readonly hasMemberEvents: boolean;
@@ -69,6 +69,8 @@ export interface Status {
   ownSessions(): bigint[];
   /** Calls `listener` for each event from any data source. Returns a function that unsubscribes. */
   subscribe(listener: (event: TimelineEvent) => void): () => void;
+  /** See `EnsembleObserver.pollOnce`. */
+  pollOnce(): void;
   /** See `EnsembleObserver.checkClock`. */
   checkClock(): void;
   /** Adds an event that other code has observed. */

@@ -26,6 +26,8 @@ export interface ElectionRow {
   /** Only a recorded election has a write downtime. */
   readonly downtime?: string;
   readonly record?: FailoverSummary | MemberOutage;
+  /** The latest time at which it can have ended; null while it lasts. */
+  readonly endMs: number | null;
 }
 
 interface Context {
@@ -51,6 +53,7 @@ export function electionRows({ members, missedElections }: OutageList, context: 
       key: `missed ${epoch}`,
       sinceMs,
       latestMs: untilMs,
+      endMs: untilMs,
       text: tFailover('missed', { leader }),
       detail: '',
     })),
@@ -70,6 +73,7 @@ function recordRow(summary: FailoverSummary, context: Context): ElectionRow {
     isIncident: true,
     sinceMs: bounds?.min ?? summary.startedAtMs,
     latestMs: bounds?.max,
+    endMs: summary.endedAtMs,
     text: causeSentence(summary, recordedNames(summary, ensemble), t),
     detail: '',
     downtime: summary.cause.kind === 'started' ? '' : downtimeText(summary, context),
@@ -95,11 +99,13 @@ export function outageRow(outage: MemberOutage, { t, tFailover }: Omit<Context, 
     awayMs,
     wasOutAtStart,
   } = outage;
+  const endMs = outage.endBoundsMs?.max ?? null;
   if (wasOutAtStart)
     return {
       key,
       isIncident: true,
       sinceMs,
+      endMs,
       text: tFailover('outAtStart', { name }),
       detail: awayMs === null ? '' : tFailover('absence.atLeast', { took: formatElapsed(awayMs, t) }),
     };
@@ -107,6 +113,7 @@ export function outageRow(outage: MemberOutage, { t, tFailover }: Omit<Context, 
     key,
     isIncident: true,
     record: outage,
+    endMs,
     sinceMs: isStartUnobserved ? startBoundsMs.min : sinceMs,
     latestMs: isStartUnobserved ? startBoundsMs.max : undefined,
     text: t(`members.became.${stateName(condition ?? { state: 'silent' })}`, { names: name, n: 1 }),
@@ -120,6 +127,7 @@ function spanRow(span: Span, { ensemble, t, tFailover }: Context): ElectionRow {
   return {
     key: `unobserved ${sinceMs}`,
     sinceMs,
+    endMs: untilMs,
     text:
       untilMs === null
         ? tFailover(isLeaderSilent ? 'unobserved.leader' : 'unobserved.lasts')

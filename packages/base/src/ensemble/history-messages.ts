@@ -11,6 +11,7 @@ export const enHistoryMessages = {
   outAtStart: ({ name }) => `${name} was already unavailable`,
   'absence.atLeast': ({ took }) => `back after at least ${took}`,
   absence: ({ took }) => `back after ${took}`,
+  removed: 'Removed',
 } satisfies Catalogue;
 
 export type HistoryTranslate = (key: keyof typeof enHistoryMessages, fill?: Fill) => string;

@@ -25,6 +25,7 @@ import { recipesRoutes } from './recipes.ts';
 import { seriesRoutes } from './series.ts';
 import { sessionsRoutes } from './sessions.ts';
 import { shellRoutes } from './shell.ts';
+import { statusRoutes } from './status.ts';
 import { streamRoutes } from './stream.ts';
 import { transferRoutes } from './transfer.ts';
 import { treeRoutes } from './tree.ts';
@@ -59,6 +60,7 @@ export const ROUTES = {
   series: seriesRoutes,
   sessions: sessionsRoutes,
   shell: shellRoutes,
+  status: statusRoutes,
   stream: streamRoutes,
   transfer: transferRoutes,
   tree: treeRoutes,

@@ -25,7 +25,7 @@ function modeOf(row: StatusRow): Cell {
   return row.mode === 'leader' ? { text: row.mode, style: 'yellow' } : modeCell(row);
 }
 
-function printReport({ members, summary, advice = [] }: StatusReport, terminal: Terminal): void {
+export function printReport({ members, summary, advice = [] }: StatusReport, terminal: Terminal): void {
   const text = (value: string | number | null): string => String(value ?? '-');
   terminal.printTable(
     HEADINGS,

@@ -155,6 +155,7 @@ export async function watchEnsemble(
         ),
       ownSessions: () => [viewModel.session ?? [], observer.sessions].flat().map(BigInt),
       subscribe: (listener) => observer.subscribe(({ event }) => listener(event)),
+      pollOnce: () => observer.pollOnce(),
       checkClock: () => observer.checkClock(),
       // Events of embedded members are slightly delayed. Publish others on their stream to keep the order.
       report: (event) => (ensemble === undefined ? observer.accept(event) : ensemble.publish(event)),

@@ -119,6 +119,8 @@ describe('request time limit', () => {
       'GET /api/past/steps',
       'GET /api/past/warnings',
       'GET /api/recipes/found',
+      'GET /api/status/changes',
+      'GET /api/status/stop',
       'GET /api/tree/size-check',
       'GET /api/undo/forecast',
       'GET /api/undo/history',

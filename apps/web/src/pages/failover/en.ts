@@ -111,7 +111,6 @@ export const en = {
     `The members that reported a count had ${connections(before)} before the outage and up to ${formatInteger(after)} after.`,
   clients: 'Clients',
   'clients.hint': 'Client connections, excluding Vivarium’s own',
-  removed: 'Removed',
   planned: ({ reason }) => `planned: ${reason}`,
   'legend.looking': 'election',
   'legend.discovery': 'discovery (agreeing on the epoch)',

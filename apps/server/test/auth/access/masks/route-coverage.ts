@@ -13,6 +13,7 @@ const REFUSED = {
   'The ensemble must keep its leader, members and sessions.': [
     /^POST \/api\/(ensemble\/control|ensemble\/members|sessions\/close)$/,
   ],
+  'It reads no znode, and an answer takes several seconds of polls.': [/^GET \/api\/status\/stop$/],
   'It needs a failover, a running job or one that awaits approval.': [
     /^GET \/api\/ensemble\/failover$/,
     /^POST \/api\/jobs\/(cancel|approve|resume)$/,
