@@ -35,6 +35,8 @@ export interface DashboardOptions extends CommandConnection {
   readonly settings?: Readonly<Record<string, string>>;
   /** Whether to open only the connections that were made on the page, and start no embedded ensemble. */
   readonly isSavedOnly?: boolean;
+  /** Whether to neither open nor add saved connections, and to wait until the embedded members are serving. */
+  readonly isEmbeddedOnly?: boolean;
   /** Demo to run on the embedded members; `true` means `small`. Default: no demo. */
   readonly demo?: boolean | DemoSize;
   /**

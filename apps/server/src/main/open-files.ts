@@ -42,7 +42,7 @@ interface OpenOptions
  * that it stores is in a temporary folder.
  * @throws StartError with a message for the operator
  */
-export function openFiles(options: OpenOptions): Promise<Omit<Dashboard, 'member'>> {
+export function openFiles(options: OpenOptions): Promise<Omit<Dashboard, 'member' | 'testAccess'>> {
   const { print = (line) => void process.stdout.write(`${line}\n`) } = options;
   return CloseStack.open(async (stack) => {
     const { server, members } = await openFilesServer({ ...options, print }, stack);

@@ -19,6 +19,7 @@ import { openEmbeddedState } from '../storage/state/open-state.ts';
 import type { DashboardOptions } from './dashboard-options.ts';
 import { openConnected, type PageOptions } from './open-connected.ts';
 import { DashboardServer } from './server.ts';
+import { openTestAccess, type TestAccess } from './test-access.ts';
 
 const DEFAULT_PORT = 8080;
 /** Name of the file in the data folder that stands in for `--alerts`. */
@@ -39,6 +40,8 @@ export interface Dashboard {
   readonly port: number;
   /** The connect string for ZooKeeper clients: `host:port` of every member. */
   readonly member: string;
+  /** Null without `isEmbeddedOnly`. */
+  readonly testAccess: TestAccess | null;
   /** Returns a new single-use sign-in URL, for another browser. It grants `rights`, by default all. */
   newUrl(rights?: ReadonlySet<Right>): string;
   close(): Promise<void>;
@@ -102,7 +105,7 @@ async function start(
     Pick<PageOptions, 'alerts' | 'declaredBackups' | 'configWarnings' | 'print'> &
     AlertsSource,
 ): Promise<Dashboard> {
-  const { print, alerts, alertsFile, isSavedOnly = false } = options;
+  const { print, alerts, alertsFile, isSavedOnly = false, isEmbeddedOnly = false } = options;
   const lock = await openDataFolder(dataDir, stack, print);
   // Members log to a file beside their data, because the user does not need their output in the terminal.
   const { add: log } = stack.use(openServerLog(dataDir));
@@ -122,7 +125,7 @@ async function start(
       print,
       alerts,
       alertsFile,
-      canAdd: true,
+      canAdd: !isEmbeddedOnly,
       guardFlags: options,
     }),
   );
@@ -149,6 +152,8 @@ async function start(
   await ensemble?.start().finally(() => clearTimeout(early));
   clearTimeout(early);
   await opening;
+  const testAccess =
+    isEmbeddedOnly && ensemble !== null ? await openTestAccess(server, ensemble, options.signal) : null;
   const member = external?.clients.connectString ?? connectStringOf(ensemble);
   if (taken.length > 0)
     print(`Ports already in use: ${taken.join(', ')}. Use --port and --client-port to choose ports`);
@@ -163,6 +168,7 @@ async function start(
     url,
     port: server.port,
     member,
+    testAccess,
     newUrl: (rights) => server.newUrl(rights),
     close: () => stack.close(),
   };

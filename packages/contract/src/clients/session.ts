@@ -175,11 +175,17 @@ export const blastRadius = Type.Object(
 );
 export type BlastRadius = Static<typeof blastRadius>;
 
-/** Ends a session as if its client had closed it. */
-export const closeSessionBody = Type.Object(
-  { alias: Type.String({ maxLength: 64 }), guard: Type.Optional(writeGuard) },
-  noExtraKeys,
-);
+/** Ends a session as if its client had closed it. `id` is its ZooKeeper ID: hexadecimal after `0x`, or decimal. */
+export const closeSessionBody = Type.Union([
+  Type.Object(
+    {
+      id: Type.String({ pattern: '^(0x[0-9a-fA-F]{1,16}|-?[0-9]{1,20})$' }),
+      guard: Type.Optional(writeGuard),
+    },
+    noExtraKeys,
+  ),
+  Type.Object({ alias: Type.String({ maxLength: 64 }), guard: Type.Optional(writeGuard) }, noExtraKeys),
+]);
 export type CloseSessionBody = Static<typeof closeSessionBody>;
 
 export const closeSessionResult = Type.Object(

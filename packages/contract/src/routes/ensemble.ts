@@ -11,6 +11,7 @@ export const ensembleRoutes = {
   'GET /api/ensemble/failover': { right: 'view', query: failoverQuery, response: failoverView },
   'POST /api/ensemble/control': {
     right: 'operate',
+    isPublic: true,
     body: controlBody,
     response: controlResult,
     timeout: 'patient',

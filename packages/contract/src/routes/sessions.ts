@@ -26,7 +26,12 @@ export const sessionsRoutes = {
   'GET /api/sessions/blast': { right: 'view', query: sessionQuery, response: blastRadius },
   'GET /api/sessions/of': { right: 'view', query: nodeQuery, response: znodeSessions },
   'GET /api/sessions/ids': { right: 'view', query: sessionIdsQuery, response: sessionIds },
-  'POST /api/sessions/close': { right: 'operate', body: closeSessionBody, response: closeSessionResult },
+  'POST /api/sessions/close': {
+    right: 'operate',
+    isPublic: true,
+    body: closeSessionBody,
+    response: closeSessionResult,
+  },
   'GET /api/load': { right: 'view', query: loadQuery, response: loadView },
   'GET /api/watches': { right: 'view', query: watchQuery, response: watchList },
   'GET /api/words': { right: 'view', query: wordQuery, response: wordView },

@@ -78,6 +78,9 @@ export const FLAGS = {
       choices: ['small', 'large'],
       help: 'demo size; large adds simulated Kafka, ClickHouse, Solr and HBase trees with about 40,000 znodes',
     },
+    json: {
+      help: "for tests: once all members are serving, print their addresses, the dashboard's URL and an API token as one line of JSON; opens no saved connection, and runs no demo without --demo",
+    },
     'no-demo': { help: 'start without the demo under /demo' },
     'keep-snapshots': {
       value: '3|all',
@@ -97,6 +100,7 @@ runs only the dashboard.`,
   flags: FLAGS,
   examples: {
     'Start a local ensemble with a demo': 'up --open',
+    'Start an ensemble for a test, on free ports': 'up --json --port 0 --data /tmp/zk-test',
     'Open a dashboard for existing servers': 'up --connect zk1:2181,zk2:2181,zk3:2181',
   },
 };

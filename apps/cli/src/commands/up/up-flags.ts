@@ -21,6 +21,7 @@ const EMBEDDED_ONLY: Partial<Record<keyof UpValues, string>> = {
   demo: '--demo cannot be combined with --connect: the demo writes only to its own ensemble',
   'keep-snapshots':
     "--keep-snapshots cannot be combined with --connect: set autopurge in those servers' zoo.cfg",
+  json: '--json works only with the embedded ensemble, so it cannot be combined with existing servers',
   set: "--set cannot be combined with --connect: set keys in those servers' zoo.cfg",
 };
 
@@ -53,7 +54,8 @@ function embeddedOf(flags: UpValues): DashboardOptions {
   if (demo !== undefined && flags['no-demo'])
     throw new UsageError('--demo cannot be combined with --no-demo');
   return omitUnset<DashboardOptions>({
-    demo: flags['no-demo'] ? null : demo !== 'large' || demo,
+    demo: flags['no-demo'] || (flags.json && demo === undefined) ? null : demo !== 'large' || demo,
+    isEmbeddedOnly: flags.json,
     clientPort: flags['client-port'],
     quorumPort: flags['quorum-port'],
     size: (flags.members ?? flags.observers) === undefined ? null : { voters, observers },

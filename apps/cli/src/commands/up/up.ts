@@ -6,6 +6,8 @@ import type { FLAGS } from './command.ts';
 import { upOptionsOf } from './up-flags.ts';
 
 export async function run({ flags }: Input<typeof FLAGS>, terminal: Terminal): Promise<number> {
-  const options = { ...upOptionsOf(flags), signal: terminal.catchStop(), print: urlPrinter(terminal) };
-  return servePage(await startDashboard(options), flags.open === true, terminal);
+  const print = flags.json ? terminal.notify : urlPrinter(terminal);
+  const dashboard = await startDashboard({ ...upOptionsOf(flags), signal: terminal.catchStop(), print });
+  if (dashboard.testAccess !== null) terminal.printJson(dashboard.testAccess);
+  return servePage(dashboard, flags.open === true, terminal);
 }

@@ -153,6 +153,28 @@ export const SERVER_DOCS = {
       more: false,
     },
   },
+  'POST /api/ensemble/control': {
+    description:
+      'Kills, restarts, pauses or resumes a member of the embedded ensemble, or cuts or restores its links to other members. It responds when the action has taken effect, without waiting for an election.',
+    body: { action: 'kill', member: 2 },
+    response: {
+      consequence: {
+        outcome: 'quorumKept',
+        voters: 3,
+        needed: 2,
+        before: 3,
+        after: 2,
+        cutOff: [],
+        clientsMove: 1,
+      },
+    },
+  },
+  'POST /api/sessions/close': {
+    description:
+      'Ends a session of the embedded ensemble, and deletes its ephemeral znodes. Its client learns that the session has expired. `id` is the session ID as a string: hexadecimal after `0x`, or decimal.',
+    body: { id: '0x1000a3c5e7f0002' },
+    response: { alias: 's-5f3a9c1e', vanished: 1 },
+  },
   'POST /api/ensemble/canary': {
     description:
       'Starts or stops the canary, which measures write downtime by writing to `/vivarium/canary` once a second.',

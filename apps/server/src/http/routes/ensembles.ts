@@ -109,7 +109,7 @@ export const ensemblesRoutes = (deps: EnsemblesRouteDeps): Routes =>
     },
     'POST /api/server/ensembles/find': ({ body }) => {
       // On a team server, this would let an admin test guesses of the ensembles' passwords.
-      if (deps.added() === null) throw apiError('NOT_FOUND');
+      if (deps.team !== null) throw apiError('NOT_FOUND');
       return findServed(
         deps.ensembles().map((each) => each.deps),
         body,

@@ -47,8 +47,13 @@ export const sessionRoutes = ({
         return id === null ? null : hex64(id);
       }),
     }),
-    'POST /api/sessions/close': (request) =>
-      sessions.close(request.body.alias, authorOf(request, request.body.guard)),
+    'POST /api/sessions/close': (request) => {
+      const { body } = request;
+      // Java and Python print an ID as a signed number, so 64 bits can be written in two ways.
+      const id = 'id' in body ? BigInt(body.id) : 0n;
+      if (id < -(2n ** 63n) || id >= 2n ** 64n) throw apiError('NO_SUCH_SESSION');
+      return sessions.close('id' in body ? aliases.of(id) : body.alias, authorOf(request, body.guard));
+    },
     'GET /api/load': ({ query, principal }) => load.view(query, may(principal, 'operate')),
     'GET /api/watches': ({ query }) => sessions.watches(query),
     'GET /api/words': async ({ query, principal }) => {

@@ -169,7 +169,7 @@ export class Sweep {
     };
     if (key === 'POST /api/ensemble/control') return { ...samples, member: [99] };
     // The real aliases are those of the sessions that the sweep needs.
-    if (key === 'POST /api/sessions/close') return { ...samples, alias: [] };
+    if (key === 'POST /api/sessions/close') return { ...samples, alias: [], id: ['0x0'] };
     if (key.includes(' /api/applications/')) {
       const listed = await this.#team.as(this.#who).get('/api/applications');
       return { ...samples, id: listed.json<RecognisedApplications>().applications.map(({ id }) => id) };
