@@ -47,7 +47,7 @@ export async function planReplace(planning: PlannerContext<'replacePlan' | 'repl
   job.expect(open.length);
   for (let from = 0; from < open.length; from += CHUNK) {
     const chunk = open.slice(from, from + CHUNK);
-    const nodes = await Promise.all(chunk.map(read));
+    const nodes = await Promise.all(chunk.map((path) => read(path)));
     for (const [index, path] of chunk.entries()) {
       const node = nodes[index] ?? null;
       if (node !== null && node !== 'NOAUTH' && hasChanged(path, node.stat))
