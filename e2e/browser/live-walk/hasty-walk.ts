@@ -79,6 +79,7 @@ export class HastyWalk {
     },
     'tap, click and compose': () => this.#tapAndEnter('你', () => this.#compose()),
     'watch a busy folder in the tree': () => this.#watchTree(),
+    'go back to a busy folder in the tree': () => this.#returnToTree(),
     'go back to a busy table': () => this.#returnToTable(() => this.#openRowAndGoBack()),
     'change the tab of a busy table': () => this.#returnToTable(() => this.#visitStat()),
     'follow a link below a long folder': () => this.#followLink(),
@@ -152,6 +153,38 @@ export class HastyWalk {
     await expect.poll(height).toBeLessThanOrEqual(heightBefore);
     await expect(row(page, path)).toBeInViewport();
     expect(await place(), 'the open row after the deletes').toBe(before);
+  }
+
+  /** Opens a child far below its open folder, and expects the same rows after Back, although earlier ones are gone. */
+  async #returnToTree(): Promise<void> {
+    const [page, folder] = [this.#page, this.#folder];
+    const tree = page.getByRole('tree');
+    const rows = tree.getByRole('treeitem');
+    const middleRows = async () =>
+      (await visibleControls(rows)).slice(6, 9).map(({ label, y }) => [/n\d{5}/.exec(label)?.[0], y]);
+    await page.goto(`${this.#url}/tree?path=${folder.path}`);
+    await this.#collapseCrowd();
+    await this.#user.press(row(page, folder.path).locator('[data-open]'));
+    await row(page, `${folder.path}/${folder.firstNames(1)[0]}`).waitFor();
+    const index = this.#user.pick([340, 400, 450]);
+    await page.mouse.wheel(0, index * 24);
+    const middle = row(page, `${folder.path}/${folder.firstNames(index + 8).at(-1)}`);
+    await expect(middle).toBeInViewport();
+    await delay(400);
+    const before = await middleRows();
+    expect(before.filter(([name]) => name)).toHaveLength(3);
+    await this.#user.press(middle);
+    await expect(editor(page)).toBeVisible();
+    if (this.#user.chance(0.5)) await page.mouse.wheel(0, -200 * 24);
+    await page.mouse.move(0, 0);
+    const height = () => tree.evaluate(({ scrollHeight }) => scrollHeight);
+    const heightBefore = await height();
+    await folder.write([], folder.firstNames(BUSY_ROWS / 3));
+    await expect.poll(height).not.toBe(heightBefore);
+    await page.goBack();
+    await expect(page.getByTestId('node-path')).toHaveText(folder.path);
+    await delay(400);
+    await expect.poll(middleRows, 'the rows of the tree').toEqual(before);
   }
 
   /** Leaves the middle of the table while earlier rows are deleted, and expects the same rows on returning. */

@@ -25,6 +25,7 @@ import { TreeRows } from './tree-rows.tsx';
 import { useExpandItems } from './use-expand-items.ts';
 import { usePageItems } from './use-page-items.ts';
 import { useTreeDispatch } from './use-tree-dispatch.ts';
+import { useTreePlace } from './use-tree-place.ts';
 import { BookmarkMenu } from './workbench/bookmark-menu.tsx';
 
 /** This many open branches survive a reload. */
@@ -79,6 +80,7 @@ function WholeTree() {
   const t = useNodeTexts();
   const tree = useTree();
   const { path } = useTreeParams();
+  const place = useTreePlace(path);
   const rows = useSyncExternalStore(tree.model.subscribe, tree.model.rows);
   const isUnsorted = useStore(tree.unsorted, (state) => state);
   const dispatch = useTreeDispatch(rows, (each, isOpen) =>
@@ -89,7 +91,13 @@ function WholeTree() {
   return (
     <>
       {isUnsorted ? <p className="caution">{t('tree.unsorted')}</p> : null}
-      <TreeRows rows={rows} cursor={path} onAction={dispatch} onShow={(paths) => tree.show(paths)} keepsTop />
+      <TreeRows
+        rows={rows}
+        cursor={path}
+        onAction={dispatch}
+        onShow={(paths) => tree.show(paths)}
+        place={place}
+      />
       {isBare ? (
         <div className={`column note ${css.hint}`}>
           <p>{t('tree.empty', { path: systemPath })}</p>

@@ -12,6 +12,7 @@ import { useStore } from '../../shared/store.ts';
 import type { Row } from '../../shared/stores/loaded-node.ts';
 import { Button } from '../../shared/ui/controls/button.tsx';
 import { useIsPhone } from '../../shared/ui/layout/use-is-phone.ts';
+import type { PlaceStore } from '../../shared/ui/layout/use-placed-rows.ts';
 import { useSize } from '../../shared/ui/layout/use-size.ts';
 import { useNodeTexts } from './en.ts';
 import { selectionStore } from './selection/selected.ts';
@@ -32,12 +33,11 @@ export interface TreeRowsProps {
   readonly onAction: (action: TreeAction) => void;
   /** Receives the paths of the rendered rows. */
   readonly onShow?: (paths: readonly string[]) => void;
-  /** Whether the scroll position survives a reload. */
-  readonly keepsTop?: boolean;
+  readonly place?: PlaceStore;
 }
 
 /** Renders the visible rows. The DOM focus stays on the list element; the arrow keys move a cursor from row to row. */
-export function TreeRows({ rows, cursor, onAction: dispatch, onShow, keepsTop = false }: TreeRowsProps) {
+export function TreeRows({ rows, cursor, onAction: dispatch, onShow, place }: TreeRowsProps) {
   const t = useNodeTexts();
   const onAction = useSteady(dispatch);
   const [list, { height: viewPx }] = useSize<HTMLDivElement>({ width: 0, height: 600 });
@@ -46,7 +46,7 @@ export function TreeRows({ rows, cursor, onAction: dispatch, onShow, keepsTop = 
   const pageRows = Math.max(1, Math.floor(viewPx / rowPx) - 1);
   const { from, to, top, beforePx, afterPx, isListed, parents, awaited } = useTreeWindow({
     ...{ list, rows, rowPx, viewPx, pageRows, cursor },
-    keepsPlace: keepsTop,
+    place,
     onMore: (path) => onAction({ type: 'more', path }),
   });
   const unseen = useUnseen(rows, top);

@@ -1,9 +1,9 @@
 import { type RefObject, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
 import { isWithin, parentOf, pathsFromRoot } from '../../shared/path.ts';
 import type { Row } from '../../shared/stores/loaded-node.ts';
-import { type Place, treeLocation } from '../../shared/stores/tree-location.ts';
+import type { Place } from '../../shared/stores/tree-location.ts';
 import { findPlace } from '../../shared/ui/layout/row-shift.ts';
-import { usePlacedRows } from '../../shared/ui/layout/use-placed-rows.ts';
+import { type PlaceStore, usePlacedRows } from '../../shared/ui/layout/use-placed-rows.ts';
 import type { RowWindow } from '../../shared/ui/layout/use-row-window.ts';
 import type { Lines } from '../../shared/ui/table/types.ts';
 
@@ -23,8 +23,7 @@ interface TreeWindowOptions {
   readonly viewPx: number;
   readonly pageRows: number;
   readonly cursor: string;
-  /** Whether the tree returns to its rows if it appears again with the same znode open. */
-  readonly keepsPlace: boolean;
+  readonly place: PlaceStore | undefined;
   readonly onMore: (path: string) => void;
 }
 
@@ -38,32 +37,24 @@ interface TreeWindow extends RowWindow {
 
 /** Returns the rows of the tree that are in view. It keeps them there, reveals the cursor, and loads further children. */
 export function useTreeWindow(options: TreeWindowOptions): TreeWindow {
-  const { list, rows, rowPx, viewPx, pageRows, cursor, keepsPlace, onMore } = options;
+  const { list, rows, rowPx, viewPx, pageRows, cursor, place: store, onMore } = options;
   const lines = useMemo(() => indexRows(rows), [rows]);
   const cursorAt = useMemo(
     () => rows.findIndex((row) => row.kind === 'node' && row.path === cursor),
     [rows, cursor],
   );
   const isLinked = useIsLinked(list, cursor);
-  const [stored] = useState(() => (keepsPlace ? treeLocation.get('treePlace') : null));
-  const [isRetained, setRetained] = useState(stored !== null && stored.at > 0);
-  if (isRetained && stored?.cursor !== cursor) setRetained(false);
+  const stored = store?.get() ?? null;
   const window = usePlacedRows({
     ...{ box: list, lines, rowPx, isLinked },
     staysAtTop: true,
     getCursor: () => cursorAt,
-    store: keepsPlace
-      ? {
-          get: () => (isRetained ? stored : null),
-          set: (place) => treeLocation.set('treePlace', { ...place, cursor }),
-          version: cursor,
-        }
-      : undefined,
+    store,
     isFilling: (place) => isPlaceLoading(place, lines, rows),
   });
   const { top, from, to, reveal } = window;
   const parents = parentsAbove(rows, top);
-  const isRestored = isRetained && stored !== null && findPlace(stored, lines) !== null;
+  const isRestored = stored !== null && findPlace(stored, lines) !== null;
   // A row is revealed until it has been in view once. A linked one then stays in view while the page around it loads.
   const target = JSON.stringify([cursor, viewPx > 0]);
   const seen = useRef({ target: '', isInView: false });

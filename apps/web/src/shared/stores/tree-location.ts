@@ -12,8 +12,8 @@ export interface Place {
 interface TreeLocation {
   /** The expanded znodes. */
   readonly open: readonly string[];
-  /** The rows in view in the tree, and the znode that was open. */
-  readonly treePlace: Place & { readonly cursor: string };
+  /** The rows in view in the tree, for each recent history entry and its open znode, oldest first. */
+  readonly treePlaces: readonly (Place & { readonly entry: string | undefined; readonly cursor: string })[];
   /** The rows in view in each recently scrolled table, oldest first. */
   readonly tablePlaces: readonly (readonly [table: string, place: Place])[];
   readonly address: TreeSearch;

@@ -11,8 +11,10 @@ const JUMP_ROWS = 4;
 export interface PlaceStore {
   readonly get: () => Place | null;
   readonly set: (place: Place) => void;
-  /** When this changes, the list stops looking for the stored place, and stores its present one. */
-  readonly version?: string;
+  /** A change makes the list return to the place that `get` has now, if any. */
+  readonly version?: number;
+  /** A change makes the list store its place again. */
+  readonly slot?: string;
 }
 
 interface PlacedRowsOptions<Row> extends Omit<RowWindowOptions, 'count' | 'shift'> {
@@ -42,8 +44,11 @@ interface PlacedRows extends RowWindow {
 export function usePlacedRows<Row>(options: PlacedRowsOptions<Row>): PlacedRows {
   const { box, lines, order, staysAtTop, getCursor, isLinked, store, isFilling, onReturn } = options;
   const [awaited, setAwaited] = useState(() => store?.get() ?? null);
-  const [firstVersion] = useState(store?.version);
-  if (awaited !== null && store?.version !== firstVersion) setAwaited(null);
+  const [version, setVersion] = useState(store?.version);
+  if (store?.version !== version) {
+    setVersion(store?.version);
+    setAwaited(store?.get() ?? null);
+  }
   const rendered = useRef<RenderedView<Row> & Pick<typeof options, 'order' | 'staysAtTop'>>(null);
   const before = rendered.current?.order === order ? rendered.current : null;
   const found = awaited && findPlace(awaited, lines);
@@ -93,9 +98,7 @@ export function usePlacedRows<Row>(options: PlacedRowsOptions<Row>): PlacedRows 
     return () => listening.abort();
   }, [box, awaited]);
   const place =
-    store === undefined || awaited !== null
-      ? null
-      : JSON.stringify([describePlace(lines, top), store.version]);
+    store === undefined || awaited !== null ? null : JSON.stringify([describePlace(lines, top), store.slot]);
   const save = useEffectEvent((text: string) => store?.set(JSON.parse(text)[0]));
   useEffect(() => (place === null ? undefined : save(place)), [place]);
   return {
