@@ -6,9 +6,8 @@ import { firstRequests } from './dev/first-requests.ts';
 import { hotTexts } from './dev/hot-texts.ts';
 import { manual } from './manual/files.ts';
 
-/** True for a module outside `pages/` that Tree imports statically, directly or through other modules. */
+/** True for a module that Tree imports statically, directly or through other modules. */
 function isUsedByTree(id: string, graph: Rolldown.ChunkingContext): boolean {
-  if (id.includes('/src/pages/')) return false;
   const importers = new Set([id]);
   for (const each of importers) {
     if (each.endsWith('/tree-page.tsx')) return true;
@@ -48,7 +47,12 @@ export default defineConfig({
           groups: [
             { name: 'frame', tags: ['$initial'] },
             // These are most of what the pages share. They import nothing from later groups, so there is no cycle.
-            { name: (id, graph) => (isUsedByTree(id, graph) ? 'common' : null), minShareCount: 2 },
+            {
+              name: (id, graph) => (!id.includes('/src/pages/') && isUsedByTree(id, graph) ? 'common' : null),
+              minShareCount: 2,
+            },
+            // Tree's dialogs import its modules, which would split it into twenty files.
+            { name: (id, graph) => (id.includes('/src/pages/') && isUsedByTree(id, graph) ? 'tree' : null) },
             { name: 'shared', entriesAware: true, minShareCount: 2 },
           ],
         },

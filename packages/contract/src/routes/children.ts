@@ -4,15 +4,15 @@ import {
   cleanupBody,
   cleanupPlanBody,
   listingQuery,
+  listingResult,
   listingRows,
   listingRowsQuery,
-  listingView,
 } from '../tree/children.ts';
 import type { RouteTable } from './route.ts';
 
 /** The children of a znode as a table, and deleting many of them. */
 export const childrenRoutes = {
-  'GET /api/children/listing': { right: 'view', query: listingQuery, response: listingView },
+  'GET /api/children/listing': { right: 'view', query: listingQuery, response: listingResult },
   'GET /api/children/rows': {
     right: 'view',
     query: listingRowsQuery,

@@ -20,12 +20,15 @@ export const listingQuery = Type.Object(
     first: flag,
     /** The listing that the caller shows. The new one is then made by reading only the children that have changed. */
     after: Type.Optional(id),
+    /** Adds the first page of rows to a listing that is ready, which saves a round trip. */
+    withRows: flag,
   },
   noExtraKeys,
 );
+export type ListingQuery = Static<typeof listingQuery>;
 
 /** The children of one znode as they were when they were read. The server keeps it while it is used. */
-export const listingView = Type.Object(
+const listingView = Type.Object(
   {
     id,
     /** `unread` needs `evenMany`; `tooMany` means more than LISTING_MAX. Reading stops if nobody asks for progress. */
@@ -157,6 +160,12 @@ export const listingRows = Type.Object(
   noExtraKeys,
 );
 export type ListingRows = Static<typeof listingRows>;
+
+export const listingResult = Type.Object(
+  { ...listingView.properties, firstRows: Type.Optional(listingRows) },
+  noExtraKeys,
+);
+export type ListingResult = Static<typeof listingResult>;
 
 const names = Type.Array(Type.String({ maxLength: 65_536 }), { maxItems: SELECTED_NAMES_MAX });
 

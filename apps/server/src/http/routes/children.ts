@@ -1,4 +1,4 @@
-import { SELECTION_QUERY } from '@vivarium/contract';
+import { type ListingQuery, type ListingView, SELECTION_QUERY } from '@vivarium/contract';
 import { apiError } from '../../base/faults.ts';
 import type { ListingCache } from '../../tree/listing/listings.ts';
 import type { JobRunner, Verify } from '../../writes/jobs/job-runner.ts';
@@ -11,14 +11,23 @@ interface ChildrenReadingDeps {
   readonly listings: Pick<ListingCache, 'open' | 'update' | 'openFirst' | 'progress' | 'get'>;
 }
 
+async function listingOf(
+  { listings }: ChildrenReadingDeps,
+  { path, id, after, evenMany, few, first }: ListingQuery,
+): Promise<ListingView> {
+  if (id !== undefined) return listings.progress(id);
+  if (first !== undefined) return listings.openFirst(path);
+  return after === undefined
+    ? listings.open(path, evenMany === 'true', few === 'true')
+    : listings.update(path, after, evenMany === 'true');
+}
+
 const childrenReading = (deps: ChildrenReadingDeps) =>
   ({
-    'GET /api/children/listing': ({ query: { path, id, after, evenMany, few, first } }) => {
-      if (id !== undefined) return deps.listings.progress(id);
-      if (first !== undefined) return deps.listings.openFirst(path);
-      return after === undefined
-        ? deps.listings.open(path, evenMany === 'true', few === 'true')
-        : deps.listings.update(path, after, evenMany === 'true');
+    'GET /api/children/listing': async ({ query }) => {
+      const view = await listingOf(deps, query);
+      if (query.withRows === undefined || view.state !== 'ready') return view;
+      return { ...view, firstRows: await deps.listings.get(view.id).rows({ listing: view.id }) };
     },
     'GET /api/children/rows': ({ query }) => {
       const listing = deps.listings.get(query.listing);

@@ -10,6 +10,8 @@ import { contentPolicy } from '../session/policy.ts';
 
 const HASHED = 'private, max-age=31536000, immutable';
 const MANUAL_FOLDER = /^manual-[\da-f]{8}$/;
+/** The build lists them, so that a visit to Tree can request them with the entry. */
+const TREE_FILES = /<template id="tree-files">(.*?)<\/template>/s;
 const ROOT_SCRIPTS = ['theme.js', 'early-keys.js'] as const;
 const PAGES = [
   '/',
@@ -90,10 +92,12 @@ export const pageRoutes =
         const ofStream = position ? ` data-stream="${position.stream}" data-seq="${position.seq}"` : '';
         const user = encodeURIComponent(principal.person?.id ?? '');
         // The page chooses its frame, its menu and its storage by these, before its first request.
-        const document = built.replace(
-          '<html',
-          `<html data-capabilities="${capabilities.join(' ')}" data-user="${user}"${ofEnsemble}${ofStream}`,
-        );
+        const document = built
+          .replace(TREE_FILES, params['*'] === `${name}/tree` ? '$1' : '')
+          .replace(
+            '<html',
+            `<html data-capabilities="${capabilities.join(' ')}" data-user="${user}"${ofEnsemble}${ofStream}`,
+          );
         return reply
           .header('cache-control', 'no-store')
           .header('content-security-policy', contentPolicy(nonce))

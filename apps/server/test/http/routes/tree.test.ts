@@ -8,6 +8,7 @@ import {
   FOUND_NODES_MAX,
   type FoundNodes,
   LISTING_PAGE,
+  type ListingResult,
   type ListingRows,
   type ListingView,
   type NodeView,
@@ -107,6 +108,15 @@ describe('reading znodes', () => {
     expect(second.more).toBe(false);
     expect([...first.rows, ...second.rows].map((row) => row.name)).toEqual(names);
     expect(first.rows[0]?.stat?.numChildren).toBe(0);
+  });
+
+  it('adds the first page of rows to a listing on request', async () => {
+    await other.multi().create('/small').create('/small/a', 'one').create('/small/b').commit();
+    const address = '/api/children/listing?path=/small&few=true';
+    const { id, firstRows } = (await get(`${address}&withRows=true`)).json<ListingResult>();
+    expect(firstRows?.rows.map(({ name }) => name)).toEqual(['a', 'b']);
+    expect(firstRows).toEqual((await get(`/api/children/rows?listing=${id}`)).json());
+    expect((await get(address)).json()).not.toHaveProperty('firstRows');
   });
 
   it('returns the rows of a listing in pages, in both directions, without gaps or repeats', async () => {

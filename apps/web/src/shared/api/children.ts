@@ -1,6 +1,11 @@
 import { type QueryClient, queryOptions } from '@tanstack/react-query';
 import type { CleanupPlanBody } from '@vivarium/contract';
-import { LISTING_PAGE, type ListingRowsQuery, type ListingView } from '@vivarium/contract';
+import {
+  LISTING_PAGE,
+  type ListingResult,
+  type ListingRowsQuery,
+  type ListingView,
+} from '@vivarium/contract';
 import { get, post } from '../http/call.ts';
 
 const PROGRESS_MS = 250;
@@ -11,25 +16,33 @@ const ROWS_TTL_MS = 30_000;
 export const listingQuery = (path: string, count: number, evenMany = false) =>
   queryOptions({
     queryKey: ['listing', path, evenMany],
-    queryFn: () =>
+    queryFn: ({ client }) =>
       get('/api/children/listing', {
         path,
         evenMany: evenMany ? 'true' : null,
-        few: count <= LISTING_PAGE ? 'true' : null,
-      }),
+        ...(count <= LISTING_PAGE && { few: 'true', withRows: 'true' }),
+      }).then((result) => storeFirstRows(client, result)),
     // Long enough for the table to take over a listing that a click in the tree has asked for.
     gcTime: 250,
   });
 
-/** Lists the first children of a large folder, and fetches their rows before the server is busy with the others. */
+/** Caches the rows that came with a listing, and returns the listing without them. */
+function storeFirstRows(queries: QueryClient, { firstRows, ...listing }: ListingResult): ListingView {
+  if (firstRows !== undefined)
+    void queries.prefetchQuery({ ...listingRowsQuery({ listing: listing.id }, 0), initialData: firstRows });
+  return listing;
+}
+
+/** Lists the first children of a large folder with their rows, before the server is busy with the others. */
 export async function fetchFirstChildren(
   queries: QueryClient,
   path: string,
   signal: AbortSignal,
 ): Promise<ListingView> {
-  const listing = await get('/api/children/listing', { path, first: 'true' }, signal);
-  if (listing.isPartial) await queries.prefetchQuery(listingRowsQuery({ listing: listing.id }, 0));
-  return listing;
+  return storeFirstRows(
+    queries,
+    await get('/api/children/listing', { path, first: 'true', withRows: 'true' }, signal),
+  );
 }
 
 /** Has the server read the children that have changed. `after` is the listing that is shown. */
