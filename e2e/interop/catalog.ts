@@ -53,6 +53,7 @@ import { reconfigRequestsSuite } from './suites/reconfig-requests.ts';
 import { reconfigurationSuite } from './suites/reconfiguration.ts';
 import { restoreSuite } from './suites/restore.ts';
 import { oldMembersSuite, rollingReplacementSuite } from './suites/rolling-replacement.ts';
+import { rollingRestartSuite } from './suites/rolling-restart.ts';
 import { saslLoginsSuite } from './suites/sasl-logins.ts';
 import { scriptsSuite } from './suites/scripts.ts';
 import { securedEnsemblesSuite } from './suites/secured-ensembles.ts';
@@ -124,6 +125,7 @@ export const SUITES: readonly Suite[] = [
   keeperSuite,
   kerberosSuite,
   maintenanceSuite,
+  rollingRestartSuite,
   memberChangesSuite,
   memberLoginsSuite,
   membersWithTlsSuite,

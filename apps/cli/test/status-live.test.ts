@@ -3,6 +3,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
+import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
 import type { StatusReport, StopCheck } from '@vivarium/contract';
 import { expect, it, onTestFinished } from 'vitest';
@@ -103,6 +104,23 @@ it('--safe-to-stop does not exit with 0 for an unreachable, standalone or unknow
   expect(unreachable).toMatchObject({ code: 3, stdout: expect.stringContaining('Safe to stop 2? Unknown') });
   expect(standalone).toMatchObject({ code: 2, stdout: expect.stringContaining('no other server is known') });
   expect(unknown).toMatchObject({ code: 3, stderr: expect.stringContaining(`use one of ${address}`) });
+});
+
+it('--watch and --safe-to-stop name srvr if the server does not allow it', SLOW, async () => {
+  const server = createServer((socket) => {
+    socket.on('error', () => undefined);
+    socket.once('data', (word) =>
+      socket.end(`${word.subarray(0, 4)} is not executed because it is not in the whitelist.\n`),
+    );
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  onTestFinished(() => void server.close());
+  const address = `127.0.0.1:${(server.address() as AddressInfo).port}`;
+  const commands = [['--watch'], ['--safe-to-stop', address]].map((args) =>
+    status(...args, ...direct(address)),
+  );
+  for (const { code, stdout, stderr } of await Promise.all(commands))
+    expect([code, stdout + stderr]).toEqual([3, expect.stringContaining('srvr')]);
 });
 
 it.each([

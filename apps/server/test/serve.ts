@@ -1,7 +1,7 @@
 import { DashboardServer, type EnsembleOptions } from '../src/main/server.ts';
 import type { Dashboard } from '../src/main/start-dashboard.ts';
 
-export type Serving = Omit<Dashboard, 'member'>;
+export type Serving = Omit<Dashboard, 'member' | 'testAccess'>;
 
 /** Serves the dashboard of one ensemble on loopback. With port 0, any free port is used. */
 export async function serve({

@@ -171,6 +171,7 @@ export const SERVER_SUITES: StageDefinition[] = [
     'member logins',
     'members with TLS',
     'npm run dev',
+    'rolling restart',
     'opened folders',
     'recipes-curator',
     'recipes-scenarios',

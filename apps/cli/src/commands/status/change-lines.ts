@@ -21,7 +21,9 @@ export class ChangeLines {
 
   next({ lanes, history }: StatusChanges): ChangeLine[] {
     const modes = lanes.flatMap(({ member, changes }) => this.#newModes(member, changes));
-    return [...modes.sort((a, b) => a.atMs - b.atMs), ...this.#newRows(history)];
+    // A leader's end and its effect on the followers can have the same time.
+    const rank = (line: ChangeLine): number => (line.type === 'mode' && line.mode === 'down' ? 0 : 1);
+    return [...modes.sort((a, b) => a.atMs - b.atMs || rank(a) - rank(b)), ...this.#newRows(history)];
   }
 
   #newModes(member: string, changes: readonly ModeChange[]): ChangeLine[] {
