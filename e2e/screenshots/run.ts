@@ -201,7 +201,7 @@ const SCENES: Readonly<Record<string, (browser: Browser) => Promise<void>>> = {
     withDemo(
       browser,
       async (_browser, vivarium) => takeTasks(await newPage(browser, vivarium, 'en-US'), vivarium, capture),
-      ...['--demo', 'small', '--backup-every', '1m'],
+      ...['--demo', 'small', '--backup-every', '1m', '--alerts', join(import.meta.dirname, 'alerts.yaml')],
     ),
   incidents: (browser) =>
     withDemo(browser, takeIncidents, '--demo', 'large', '--backup-every', '1m', '--set', 'snapCount=1000'),
