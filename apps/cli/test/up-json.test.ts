@@ -9,7 +9,6 @@ import { ZooKeeper } from '@vivarium/client';
 import { expect, it, onTestFinished } from 'vitest';
 import { requirePackages, USUAL_PACKAGES } from '../../../e2e/interop/debian-packages.ts';
 import { text } from '../../../packages/tooling/test/sources.ts';
-import type { TestAccess } from '../../server/src/main/test-access.ts';
 import { Desktop, SAVED, startStandalone, temporaryFolder } from '../../server/test/connections/desktop.ts';
 import { launcher, run } from './built.ts';
 
@@ -49,7 +48,7 @@ it(
       createInterface({ input: child.stdout }).on('line', (line) => lines.push(line)),
       'line',
     );
-    const { connect, members, url, token } = JSON.parse(lines[0]!) as TestAccess;
+    const { connect, members, url, token } = JSON.parse(lines[0]!);
     expect(members).toEqual([{ id: 1, address: connect, role: 'voter' }]);
     const send = async (route: string, body?: object): Promise<number> => {
       const headers = { authorization: `Bearer ${token}`, 'content-type': 'application/json' };

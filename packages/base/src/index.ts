@@ -1,11 +1,26 @@
-export * from './ensemble/cause-sentence.ts';
+export {
+  causeSentence,
+  faultText,
+  hasLeaderStayed,
+  hasLostQuorum,
+  isSuperseded,
+  listNames,
+  type NameOf,
+  recordedNames,
+} from './ensemble/cause-sentence.ts';
 export { formatElapsed } from './ensemble/elapsed.ts';
-export * from './ensemble/election-rows.ts';
+export { type ElectionRow, electionRows, outageRow } from './ensemble/election-rows.ts';
 export { enHistoryMessages } from './ensemble/history-messages.ts';
-export * from './ensemble/listed-outages.ts';
+export { laterOutageMs, otherOutages } from './ensemble/listed-outages.ts';
 export { enEnsembleMessages } from './ensemble/messages.ts';
-export * from './ensemble/outage-text.ts';
-export * from './ensemble/short-names.ts';
+export {
+  boundsText,
+  electedOutageText,
+  estimateText,
+  lastedText,
+  outageText,
+} from './ensemble/outage-text.ts';
+export { diagramNames, type Shorten, shortenerOf, shortNameIn, shortNames } from './ensemble/short-names.ts';
 export { stateMessages } from './ensemble/state-messages.ts';
 export { enStopMessages, judgedEnsemble, stopAdviceOf } from './ensemble/stop-advice.ts';
 export { apiError, badUpload, FaultError, faultOf, noRight, tooLarge, unconfirmed } from './faults.ts';

@@ -1,6 +1,6 @@
 import { type MemberAddress, type Membership, readMembership } from '@vivarium/engine';
 import type { ConfiguredMember } from '@vivarium/timeline';
-import { addressOf } from './status-poller.ts';
+import { addressOf } from './watched-member.ts';
 
 /** Wildcard listen addresses, which cannot be used to connect to a server. */
 export const EVERYWHERE: ReadonlySet<string> = new Set(['0.0.0.0', '::', '0:0:0:0:0:0:0:0', '']);

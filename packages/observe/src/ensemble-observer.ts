@@ -35,8 +35,9 @@ import { type Clock, systemClock } from './clock.ts';
 import { type Answer, type Ask, askFourLetterWord, type Where } from './four-letter-word.ts';
 import { MemberLinks, type MemberLinksOptions } from './member-links.ts';
 import { isAbsent } from './status-events.ts';
-import { addressOf, type PolledMember, StatusPoller } from './status-poller.ts';
+import { type PolledMember, StatusPoller } from './status-poller.ts';
 import { SuspensionWatch } from './suspension-watch.ts';
+import { addressOf } from './watched-member.ts';
 
 export interface EnsembleObserverOptions {
   readonly members: readonly PolledMember[];

@@ -27,7 +27,7 @@ import type { Answer, Ask } from './four-letter-word.ts';
 import { PollPace } from './poll-pace.ts';
 import { isAbsent, StatusEvents } from './status-events.ts';
 import type { StatusPollerOptions } from './status-poller-options.ts';
-import { type PolledMember, type PollState, watch } from './watched-member.ts';
+import { addressOf, type PolledMember, type PollState, watch } from './watched-member.ts';
 
 export type { PolledMember, StatusPollerOptions };
 
@@ -446,8 +446,4 @@ function isMissed({ outcome }: Answer): boolean {
 
 function notAsked(word: string): Answer {
   return { outcome: 'unreachable', reason: { code: 'notAsked', command: word } };
-}
-
-export function addressOf({ host, port }: { readonly host: string; readonly port: number }): string {
-  return host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`;
 }

@@ -83,3 +83,7 @@ export function watch(member: PolledMember): PollState {
     waiting: [],
   };
 }
+
+export function addressOf({ host, port }: { readonly host: string; readonly port: number }): string {
+  return host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`;
+}

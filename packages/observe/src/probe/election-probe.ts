@@ -8,7 +8,7 @@ import { between, type EstimatedStart } from '../estimated-start.ts';
 import { isRefused, proxyReason } from '../four-letter-word.ts';
 import { isItself } from '../is-itself.ts';
 import { isSameState } from '../is-same-state.ts';
-import { addressOf } from '../status-poller.ts';
+import { addressOf } from '../watched-member.ts';
 
 /** Poll intervals: `PROBE_BUSY_MS` during an election, `PROBE_IDLE_MS` at other times. */
 export const PROBE_BUSY_MS = 20;

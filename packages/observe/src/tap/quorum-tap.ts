@@ -15,7 +15,7 @@ import type { TreeHistory } from '../history/tree-history.ts';
 import { isItself } from '../is-itself.ts';
 import { isSameState } from '../is-same-state.ts';
 import type { TreeReplica } from '../replica/tree-replica.ts';
-import { addressOf } from '../status-poller.ts';
+import { addressOf } from '../watched-member.ts';
 import { CopyWatchdog } from './copy-watchdog.ts';
 import { TapBacklog } from './tap-backlog.ts';
 import { LagMeter, type TapLag } from './tap-lag.ts';

@@ -1,7 +1,8 @@
-import { causeSentence, outageText } from '@vivarium/base';
+import { causeSentence, outageText, recordedNames } from '@vivarium/base';
 import type { FailoverSummary } from '@vivarium/contract';
 import { expect, it } from 'vitest';
 import { english } from '../../english.ts';
+import { member as memberView } from '../ensemble/members.ts';
 import { summary } from './failovers.ts';
 
 const QUORUM_LOST: FailoverSummary['cause'] = { kind: 'quorumLost', member: null, members: [1, 2], text: '' };
@@ -75,4 +76,11 @@ it.each([
   ['at most 40 s', null, 0, 40_000],
 ])('states an outage only as exactly as it is known: %s', (text, gapMs, min, max) => {
   expect(outageText({ ...summary, gapMs, gapBoundsMs: { min, max } }, english)).toBe(text);
+});
+
+it('names the members of a stored failover as recorded, after their ids have moved to other members', () => {
+  const byPosition = ['zk-3', 'zk-1'].map((name, index) => ({ id: index + 1, name }));
+  const byServerId = [1, 2, 3].map((id) => memberView(id));
+  const nameOf = recordedNames({ ...summary, members: byPosition }, { members: byServerId });
+  expect([nameOf(1), nameOf(2)]).toEqual(['zk-3', 'zk-1']);
 });

@@ -1,5 +1,5 @@
-import { diagramNames, shortenerOf, shortNames } from '@vivarium/base';
 import { describe, expect, it } from 'vitest';
+import { diagramNames, shortenerOf, shortNames } from '../src/ensemble/short-names.ts';
 
 describe('short member names', () => {
   it('are the ports of one host, or the hosts with one port', () => {
