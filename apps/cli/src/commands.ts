@@ -3,12 +3,14 @@ import { ACCOUNT } from './commands/account/command.ts';
 import { BACKUP } from './commands/backup/command.ts';
 import { CHECK } from './commands/check/command.ts';
 import { CLI } from './commands/cli/command.ts';
+import { CLIENTS } from './commands/clients/command.ts';
 import { COMPARE } from './commands/compare/command.ts';
 import { COMPLETION } from './commands/completion/command.ts';
 import { DEMO } from './commands/demo/command.ts';
 import { DOCTOR } from './commands/doctor/command.ts';
 import { EXPORT } from './commands/export/command.ts';
 import { IMPORT } from './commands/import/command.ts';
+import { LOCKS } from './commands/locks/command.ts';
 import { MAINTENANCE } from './commands/maintenance/command.ts';
 import { OPEN } from './commands/open/command.ts';
 import { LOG, SNAPSHOT } from './commands/print/command.ts';
@@ -19,7 +21,9 @@ import { SERVE } from './commands/serve/command.ts';
 import { SERVER } from './commands/server/command.ts';
 import { STATUS } from './commands/status/command.ts';
 import { TOKEN } from './commands/token/command.ts';
+import { UNDO } from './commands/undo/command.ts';
 import { UP } from './commands/up/command.ts';
+import { WATCH } from './commands/watch/command.ts';
 import type { Command } from './flags/command.ts';
 
 /** All commands, in the order of `vivarium --help`. A command's code is imported only when it runs. */
@@ -27,10 +31,14 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   up: { ...UP, load: () => import('./commands/up/up.ts') },
   status: { ...STATUS, load: () => import('./commands/status/dispatch.ts') },
   doctor: { ...DOCTOR, load: () => import('./commands/doctor/doctor.ts') },
+  clients: { ...CLIENTS, load: () => import('./commands/clients/clients.ts') },
+  locks: { ...LOCKS, load: () => import('./commands/locks/locks.ts') },
   maintenance: { ...MAINTENANCE, load: () => import('./commands/maintenance/maintenance.ts') },
   open: { ...OPEN, load: () => import('./commands/open/open.ts') },
+  watch: { ...WATCH, load: () => import('./commands/watch/watch.ts') },
   import: { ...IMPORT, load: () => import('./commands/import/import.ts') },
   export: { ...EXPORT, load: () => import('./commands/export/export.ts') },
+  undo: { ...UNDO, load: () => import('./commands/undo/undo.ts') },
   backup: { ...BACKUP, load: () => import('./commands/backup/backup.ts') },
   compare: { ...COMPARE, load: () => import('./commands/compare/compare.ts') },
   repair: { ...REPAIR, load: () => import('./commands/repair/repair.ts') },

@@ -18,57 +18,20 @@ import { lineLogger, startServer, zooConfigFrom } from '@vivarium/host';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { COMMANDS } from '../src/commands.ts';
 import { type Ended, launcher, run } from './built.ts';
+import {
+  type Consent,
+  ENTRIES,
+  type Entry,
+  NAMES,
+  type Probe,
+  type Safeguards,
+  TOP,
+} from './safeguard-entries.ts';
+import { writeFiles } from './transfer/terminal.ts';
 
-const TOP = '/app/payments/config';
-/** The children of `TOP`. Each holds `old-NAME` before a command, and a command writes `new-NAME`. */
-const NAMES = ['card', 'ledger', 'plain', 'rates', 'secret'];
 const REASON = 'an approved change';
 const dir = mkdtempSync(join(tmpdir(), 'vivarium-safeguards-'));
 const file = join(dir, 'vivarium.yaml');
-
-interface Entry {
-  readonly name: string;
-  /** `TOP` below the entry's chroot. */
-  readonly top: string;
-  readonly keys: object;
-}
-
-/** All lead to one server. The first two declare a mask and a protected path each, and get those of the other. */
-const ENTRIES: readonly Entry[] = [
-  {
-    name: 'prod',
-    top: TOP,
-    keys: { tag: 'PROD', mask: [`${TOP}/secret`], writes: { protect: [`${TOP}/ledger`] } },
-  },
-  {
-    name: 'payments',
-    top: '/config',
-    keys: { chroot: '/app/payments', mask: ['/config/card'], writes: { protect: ['/config/rates'] } },
-  },
-  { name: 'editors', top: TOP, keys: { writes: { mode: 'review' } } },
-];
-
-interface Safeguards {
-  readonly isLocked: boolean;
-  readonly protectedNames: readonly string[];
-  readonly maskedNames: readonly string[];
-}
-
-interface Consent {
-  readonly unlocks: boolean;
-  /** The protected child to confirm. The command then writes only that one. */
-  readonly confirms?: string;
-}
-
-/** The calls that test one command against an entry. */
-interface Probe {
-  /** Tries to write each child. */
-  readonly write?: (entry: Entry, consent: Consent) => Promise<unknown>;
-  /** Tries to show the value of each child, and returns the output. */
-  readonly show?: (entry: Entry) => Promise<string>;
-  /** The arguments of a call that neither writes nor shows values. */
-  readonly inspect?: (entry: Entry) => string[];
-}
 
 let server: Awaited<ReturnType<typeof startServer>>;
 let zk: ZooKeeper;
@@ -217,13 +180,57 @@ const PROBES: Readonly<Record<string, Probe>> = {
       ...[...through(entry), '--data', scratch()],
     ],
   },
+  watch: {
+    async show(entry) {
+      const shown: string[] = [];
+      for (const name of NAMES) {
+        const args = ['watch', `${entry.top}/${name}`, ...through(entry), '--data', scratch()];
+        const child = spawn(process.execPath, [launcher, ...args]);
+        children.push(child);
+        shown.push(String(await once(child.stdout, 'data')));
+        child.kill();
+      }
+      return shown.join('');
+    },
+  },
+  undo: {
+    async write(entry, consent) {
+      // The change to undo replaces the new values with the old ones, through a file without safeguards.
+      const data = scratch();
+      const open = join(dir, 'open.yaml');
+      const connect = address + (entry.top === TOP ? '' : '/app/payments');
+      const ensemble = { name: entry.name, connect, watch: { adminPort: 0 } };
+      writeFileSync(open, JSON.stringify({ version: 1, ensembles: [ensemble] }));
+      const names = consent.confirms ? [consent.confirms] : allBut(checkedFor(entry).protectedNames);
+      const changes = [names, ...(consent.confirms ? [] : [['ledger']])];
+      for (const changed of changes) {
+        for (const name of changed) await zk.setData(`${TOP}/${name}`, `new-${name}`);
+        const source = writeFiles(
+          scratch(),
+          Object.fromEntries(changed.map((name) => [name, `old-${name}`])),
+        );
+        const flags = ['--target', entry.top, '--connect-config', open, '--data', data, '--write', '--json'];
+        const { job } = JSON.parse((await vivarium('import', source, ...flags)).stdout);
+        await vivarium(
+          'undo',
+          job.undo,
+          ...through(entry),
+          '--data',
+          data,
+          '--write',
+          ...flagsOf(entry, consent),
+        );
+      }
+    },
+  },
+  locks: { inspect: (entry) => ['locks', ...through(entry), '--data', scratch()] },
   backup: { inspect: (entry) => ['backup', '--to', scratch(), ...through(entry)] },
   compare: { inspect: (entry) => ['compare', backupsOf(entry), ...through(entry)] },
   status: { inspect: (entry) => ['status', ...through(entry)] },
   doctor: { inspect: (entry) => ['doctor', '--for', '1s', '--verbose', ...through(entry)] },
 };
 /** These can load the file, but never read a znode's value. `check` is what the others are compared with. */
-const WITHOUT_VALUES = ['check', 'access', 'account', 'token', 'maintenance'];
+const WITHOUT_VALUES = ['check', 'access', 'account', 'token', 'maintenance', 'clients'];
 
 /** Returns what `vivarium check` printed for an entry. It lists a path with or without the chroot. */
 function checkedFor({ name, top }: Entry): Safeguards {

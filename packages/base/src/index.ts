@@ -36,6 +36,11 @@ export {
   storedCounterOf,
 } from './line-name.ts';
 export { type Catalogue, type Fill, type Message, translate } from './message.ts';
+export { blindText, FOUR_LETTER_EN, joinBlind } from './messages/four-letter.ts';
+export { holdTimeText, RECIPE_EN } from './messages/recipes.ts';
+export { isOfOwners, isWhole, listLimits, noMatchText, provesEnd, SESSION_EN } from './messages/sessions.ts';
+export { SPAN_EN, spanText } from './messages/span-text.ts';
+export { UNDO_EN, UNDO_JOB_EN, undoWriteCount, undoWritesText } from './messages/undo.ts';
 export { type SampleRetention, Samples, type TimedSample } from './samples.ts';
 export {
   type ByLanguage,

@@ -120,6 +120,7 @@ export {
   pageMessage,
   serverMessage,
 } from './stream.ts';
+export type * from './tree/changes.ts';
 export type * from './tree/children.ts';
 export type * from './tree/matches.ts';
 export type * from './tree/outline.ts';

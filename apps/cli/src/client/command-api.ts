@@ -4,6 +4,7 @@ import { CloseStack } from '@vivarium/platform';
 import type { CommandConnection } from '@vivarium/server';
 import type { Terminal } from '../terminal/terminal.ts';
 import { rethrow } from './refusal.ts';
+import { undoAdvice } from './undo-command.ts';
 
 type ReadKey = Extract<RouteKey, `GET ${string}`>;
 type WriteKey = Extract<RouteKey, `POST ${string}`>;
@@ -21,8 +22,12 @@ export interface CommandApi {
   isSecret(path: string): boolean;
   /** Says where a job can be approved. */
   jobAddress(job: string): string;
-  undoAdvice(job: string | null, undo: string): string;
+  /** Returns the line that says how to undo a write. */
+  undoAdvice(undo: string): string;
 }
+
+/** The part of the API that depends on the way to the ensemble. */
+export type Transport = Omit<CommandApi, 'undoAdvice'>;
 
 export interface TeamAddress {
   readonly url: URL;
@@ -33,7 +38,10 @@ export interface TeamAddress {
 }
 
 /** The way to an ensemble. */
-export type Target = { readonly connection: CommandConnection } | TeamAddress;
+export type Target = ({ readonly connection: CommandConnection } | TeamAddress) & {
+  /** The arguments with which another command reaches the same ensemble and records. They contain no secrets. */
+  readonly naming?: readonly string[];
+};
 
 export interface CommandOptions {
   readonly via: Target;
@@ -41,10 +49,11 @@ export interface CommandOptions {
    * Decides how a direct connection is opened, unless a running `vivarium up` has the same one.
    * - `write`, the default, locks the data directory and stores records in it.
    * - `read` works on a temporary copy of the directory's settings.
+   * - `records` is like `read`, but also copies the audit log and the undo records.
    * - `observe` is like `read`, but watches the ensemble as a dashboard does, even without a session.
    * - `dashboard` fails, because only a running dashboard can do the work.
    */
-  readonly access?: 'write' | 'read' | 'observe' | 'dashboard';
+  readonly access?: 'write' | 'read' | 'records' | 'observe' | 'dashboard';
   /** Prints a line of the report. */
   readonly print: (line: string) => void;
   /** Prints a line that is not part of the report, and so also accompanies JSON. */
@@ -63,8 +72,11 @@ export function inTerminal(via: Target, terminal: Terminal, isJson = false): Com
 /** Connects. Only a direct connection loads the dashboard's services. @throws StartError, ConfigError */
 export async function openApi(options: CommandOptions, stack: CloseStack): Promise<CommandApi> {
   const { via } = options;
-  if ('url' in via) return (await import('./http-api.ts')).httpApi(via, options.signal, stack);
-  return (await import('./direct-api.ts')).connectDirectly(via.connection, options, stack);
+  const transport =
+    'url' in via
+      ? (await import('./http-api.ts')).httpApi(via, options.signal, stack)
+      : await (await import('./direct-api.ts')).connectDirectly(via.connection, options, stack);
+  return { ...transport, undoAdvice: (undo) => undoAdvice(undo, via.naming) };
 }
 
 /** Connects, runs `work`, and closes the connection. A refusal of the API becomes a message for the operator. */

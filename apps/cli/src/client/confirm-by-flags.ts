@@ -13,7 +13,7 @@ export function adviceOf(confirmation: Confirmation): string | null {
  * @param flags the names of the flags that the command was given
  */
 export function confirmByFlags(
-  { confirmations = [] }: JobView,
+  { confirmations = [] }: Pick<JobView, 'confirmations'>,
   flags: readonly string[],
 ): { missing: string[]; typedName?: string; guard: Omit<Answers, 'typedName' | 'ephemeralsToo'> } {
   const flagged = confirmations.filter(({ code }) => CONFIRMATIONS[code].flag);

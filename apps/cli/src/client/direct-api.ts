@@ -16,13 +16,12 @@ import {
   settingsOf,
   withWatch,
 } from '@vivarium/server';
-import type { CommandApi, CommandOptions } from './command-api.ts';
+import type { CommandOptions, Transport } from './command-api.ts';
 import { resolveEnsemble } from './resolve-ensemble.ts';
 import { findInUp } from './running-up.ts';
 import { typedCalls } from './typed-calls.ts';
 
-export type DirectApi = CommandApi &
-  Pick<Awaited<ReturnType<typeof openInProcess>>, 'decidedMode' | 'unlock'>;
+export type DirectApi = Transport & Pick<Awaited<ReturnType<typeof openInProcess>>, 'decidedMode' | 'unlock'>;
 
 const DIFFERENCES = {
   servers: 'is not connected to these servers',
@@ -36,12 +35,12 @@ export async function connectDirectly(
   connection: CommandConnection,
   { notify: print, signal, access = 'write' }: CommandOptions,
   stack: CloseStack,
-): Promise<CommandApi> {
+): Promise<Transport> {
   const external = await resolveEnsemble({ ...connection, print, signal });
   const dataDir = resolve(connection.dataDir ?? DEFAULT_DATA_DIR);
   const up = await findInUp(dataDir, { connection: factsOf(external.clients, settingsOf(external)) });
   if (up?.address) return (await import('./http-api.ts')).httpApi(up.address, signal, stack);
-  const isReading = access === 'read' || access === 'observe';
+  const isReading = access === 'read' || access === 'records' || access === 'observe';
   if (up !== null && !isReading && external.clients.tunnel?.kind === 'kube')
     throw new StartError(
       `${dataDir} is in use by the dashboard at ${up.url}, which may be connected to another Kubernetes cluster. Name its ensemble with only --ensemble NAME, or choose another directory with --data`,
@@ -55,7 +54,7 @@ export async function connectDirectly(
       `no "vivarium up" is running on ${dataDir}. Add the --data directory of a running one, or use a team server with --url`,
     );
   if (!isReading) await openDataFolder(dataDir, stack, print);
-  const folder = isReading ? await openFolderCopy(dataDir, stack) : dataDir;
+  const folder = isReading ? await openFolderCopy(dataDir, stack, access === 'records') : dataDir;
   // The tap makes the leader send its whole tree, so only a flag turns it on for a command.
   const quiet = withWatch(external, { backgroundReads: false, tap: connection.tap === true });
   return openDirectApi(quiet, { dataDir: folder, observes: access === 'observe', print, signal }, stack);
@@ -78,7 +77,5 @@ export async function openDirectApi(
     pause: (job, ms) => Promise.race([jobEnded(job), delay(ms, undefined, { ref: false })]),
     isSecret: maskRulesOf(masks, isSecret, twins).hasMask,
     jobAddress: (job) => job,
-    undoAdvice: () =>
-      `To undo this, run "vivarium up" with the same connection and --data ${options.dataDir}, then open the Activity page.`,
   };
 }

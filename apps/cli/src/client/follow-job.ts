@@ -2,7 +2,7 @@ import { count } from '@vivarium/base';
 import type { JobItem, JobView, PlanRow, RouteQuery } from '@vivarium/contract';
 import { nullIf } from '@vivarium/platform';
 import { FaultError } from '@vivarium/server';
-import type { CommandApi, CommandOptions } from './command-api.ts';
+import type { CommandOptions, Transport } from './command-api.ts';
 
 const ROWS_AT_ONCE = '5000';
 const PAUSE_MS = { first: 10, last: 500 };
@@ -12,7 +12,7 @@ const PAUSE_MS = { first: 10, last: 500 };
  * @param onPoll runs while the job does
  */
 export async function followJob(
-  api: CommandApi,
+  api: Transport,
   started: JobView,
   activity: string,
   { notify, showProgress, signal }: Pick<CommandOptions, 'notify' | 'showProgress' | 'signal'>,
@@ -51,7 +51,7 @@ export async function followJob(
 }
 
 /** Returns all rows of a finished preview. */
-export async function rowsOf(api: CommandApi, query: RouteQuery<'GET /api/jobs/plan'>): Promise<PlanRow[]> {
+export async function rowsOf(api: Transport, query: RouteQuery<'GET /api/jobs/plan'>): Promise<PlanRow[]> {
   const rows: PlanRow[] = [];
   for (let hasMore = true; hasMore;) {
     const page = await api.get('GET /api/jobs/plan', {
@@ -65,7 +65,7 @@ export async function rowsOf(api: CommandApi, query: RouteQuery<'GET /api/jobs/p
   return rows;
 }
 
-export async function itemsOf(api: CommandApi, { id, items: stored }: JobView): Promise<JobItem[]> {
+export async function itemsOf(api: Transport, { id, items: stored }: JobView): Promise<JobItem[]> {
   const all: JobItem[] = [];
   for (let hasMore = stored > 0; hasMore;) {
     const { items, more } = await api.get('GET /api/jobs/items', { id, from: String(all.length) });

@@ -7,7 +7,7 @@ import { StartError } from '@vivarium/host';
 import { movedPath } from '@vivarium/jute';
 import { type CloseStack, outgoingFetch } from '@vivarium/platform';
 import { FaultError } from '@vivarium/server';
-import type { CommandApi, TeamAddress } from './command-api.ts';
+import type { TeamAddress, Transport } from './command-api.ts';
 import { typedCalls } from './typed-calls.ts';
 
 /** How long a read is repeated, so that a deployment outlasts a short loss of the network. */
@@ -26,7 +26,7 @@ export function httpApi(
   { url, ensemble, token, local }: TeamAddress,
   stop?: AbortSignal,
   stack?: CloseStack,
-): CommandApi {
+): Transport {
   const closed = new AbortController();
   stack?.defer(() => closed.abort());
   const check =
@@ -91,8 +91,6 @@ export function httpApi(
     pause: (_job, ms) => delay(ms),
     isSecret: (path) => isSecret(path) || isSecret(movedPath(path, '/', local?.chroot || '/')),
     jobAddress,
-    undoAdvice: (job, undo) =>
-      `To undo this, click Undo at ${job === null ? `${base}/c/${name}/activity` : jobAddress(job)}${local ? '' : `, or send the ID ${undo} to POST ${base}/api/c/${name}/undo`}.`,
   };
 }
 

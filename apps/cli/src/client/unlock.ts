@@ -3,7 +3,7 @@ import { REASON_MIN } from '@vivarium/contract';
 import { StartError } from '@vivarium/host';
 import { nullIf } from '@vivarium/platform';
 import { FaultError } from '@vivarium/server';
-import type { CommandApi } from './command-api.ts';
+import type { Transport } from './command-api.ts';
 
 /** An unlock lasts 15 minutes, and an approval may take 30. */
 const RENEW_MS = 600_000;
@@ -19,7 +19,7 @@ export function checkUnlockReason(reason: string | undefined): void {
  * only its own unlocks, because another command may be writing with the same token.
  */
 export async function whileUnlocked<Result>(
-  api: CommandApi,
+  api: Transport,
   reason: string | undefined,
   ticket: string | undefined,
   run: (renew?: () => Promise<void>) => Promise<Result>,

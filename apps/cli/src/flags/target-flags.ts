@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { withoutPasswords } from '@vivarium/config';
 import { DEFAULT_DATA_DIR } from '@vivarium/platform';
@@ -5,7 +6,7 @@ import type { CommandConnection } from '@vivarium/server';
 import type { Target, TeamAddress } from '../client/command-api.ts';
 import type { Terminal } from '../terminal/terminal.ts';
 import { CONNECTION_FLAGS, connectionOf, SERVER_FLAGS, watchOf } from './connection-flags.ts';
-import { type FlagValues, firstGiven, under } from './flag.ts';
+import { type Flags, type FlagValues, firstGiven, under } from './flag.ts';
 import { UsageError } from './usage-error.ts';
 
 const NAMING_FLAGS = under('Connection options', {
@@ -51,7 +52,7 @@ export const namesEnsemble = (flags: TargetValues): boolean =>
 /** Adds the environment's variables if no flag names an ensemble, and says so on standard error. */
 export function withEnvironment<Values extends TargetValues>(
   flags: Values,
-  { streams, notify }: Terminal,
+  { streams, notify }: Pick<Terminal, 'streams' | 'notify'>,
 ): Values {
   if (namesEnsemble(flags)) return flags;
   const set = Object.entries(VARIABLES).flatMap(([flag, variable]) => {
@@ -70,7 +71,8 @@ export function withEnvironment<Values extends TargetValues>(
 /** Returns the ensemble that the flags name, or else the environment. @throws UsageError, ConfigError, StartError */
 export async function targetOf(given: TargetValues, terminal: Terminal): Promise<Target> {
   const flags = withEnvironment(given, terminal);
-  if (flags.url !== undefined) return teamAddress(flags.url, flags, terminal);
+  const naming = namingOf(flags);
+  if (flags.url !== undefined) return { ...teamAddress(flags.url, flags, terminal), naming };
   const name = savedNameOf(flags);
   const served =
     name === null
@@ -78,7 +80,24 @@ export async function targetOf(given: TargetValues, terminal: Terminal): Promise
       : (await (await import('../client/running-up.ts')).findInUp(dataDirOf(flags), { name }))?.address;
   if (served)
     (await import('../client/saved-connection.ts')).checkUnambiguous(dataDirOf(flags), served.ensemble, true);
-  return served ?? { connection: await directOf(flags, terminal, ', with --url URL and --ensemble NAME') };
+  if (served) return { ...served, naming };
+  return { connection: await directOf(flags, terminal, ', with --url URL and --ensemble NAME'), naming };
+}
+
+/** Returns the arguments that name the same ensemble and data directory from any working directory, without secrets. */
+export function namingOf(flags: TargetValues): string[] {
+  const given: Readonly<Record<string, unknown>> =
+    flags.url === undefined ? { ...flags, data: dataDirOf(flags) } : flags;
+  const declared: Flags = TARGET_FLAGS;
+  const names = new Set(['url', ...Object.keys(SERVER_FLAGS), 'name', 'admin-port', 'data']);
+  return [...names].flatMap((name) =>
+    [given[name] ?? []].flat().flatMap((value) => {
+      if (value === true) return `--${name}`;
+      const text = String(value);
+      const isFile = declared[name]?.value === 'FILE' && existsSync(text);
+      return [`--${name}`, isFile ? resolve(text) : withoutPasswords(text)];
+    }),
+  );
 }
 
 /** Like `targetOf`, for a command that needs a direct connection. */

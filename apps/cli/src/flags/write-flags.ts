@@ -13,7 +13,7 @@ export const WRITE_FLAGS = {
 
 /** Returns the switches with which a command gives the confirmations that its writes can need. */
 export function confirmationFlags(
-  command: 'import' | 'restore',
+  command: 'import' | 'restore' | 'undo',
 ): Record<`allow-${string}`, { help: string }> {
   const flags = Object.values(CONFIRMATIONS).flatMap(({ flag }) =>
     flag && (flag.only ?? command) === command ? flag : [],

@@ -2,6 +2,9 @@
 const VARYING: readonly (readonly [RegExp, string])[] = [
   [/\b\d{8}T\d{6}Z-[0-9a-f]{6}\b/g, 'BACKUP'],
   [/\b\d{4}-\d\d-\d\d[T ]\d\d:\d\d(:\d\d(\.\d+)?)?Z?/g, 'TIME'],
+  [/(?<=vivarium undo )\S+/g, 'UNDO'],
+  // The test adds this flag, and the undo command repeats it.
+  [/ --admin-port 0/g, ''],
   [/\b0x[0-9a-f]+\b/g, 'ZXID'],
   [/\b(?=[a-f]*\d)[0-9a-f]{8}\b|\b[a-f]{8}\b/g, 'ID'],
   // Any member can win the first election.

@@ -24,6 +24,7 @@ import { applicationReadingRoutes, applicationRoutes } from './routes/applicatio
 import { auditRoutes } from './routes/audit.ts';
 import { backupRoutes } from './routes/backups.ts';
 import { bulkReadingRoutes, bulkRoutes } from './routes/bulk.ts';
+import { changeRoutes } from './routes/changes.ts';
 import { childrenReadingRoutes, childrenRoutes } from './routes/children.ts';
 import { connectionRoutes } from './routes/connections.ts';
 import { demoRoutes } from './routes/demo.ts';
@@ -35,6 +36,7 @@ import { healthRoutes } from './routes/health.ts';
 import { historyRoutes } from './routes/history.ts';
 import { identityRoutes } from './routes/identity.ts';
 import { jobReadingRoutes, jobRoutes } from './routes/jobs.ts';
+import { lockRoutes } from './routes/locks.ts';
 import { meRoutes } from './routes/me.ts';
 import { pageRoutes } from './routes/page.ts';
 import { pageSessionRoutes } from './routes/page-session.ts';
@@ -75,6 +77,8 @@ const ENSEMBLE_ROUTES = [
   demoRoutes,
   applicationRoutes,
   recipeRoutes,
+  lockRoutes,
+  changeRoutes,
   shellRoutes,
   historyRoutes,
   connectionRoutes,

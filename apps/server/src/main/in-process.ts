@@ -36,12 +36,15 @@ const RESOURCES: Partial<Record<keyof typeof ROUTES, (parts: Parts) => Promise<R
   guard: async ({ core }) => guardRoutes(core),
   jobs: async ({ jobs }) => jobRoutes(await jobs()),
   transfer: async ({ jobs }) => transferRoutes(await jobs()),
-  async shell({ jobs, stack }) {
-    const { ShellSessions } = await import('../writes/shell/shell-sessions.ts');
-    const shells = stack.use(new ShellSessions(await jobs()));
-    return (await import('../http/routes/shell.ts')).shellRoutes({ shells });
-  },
   status: async ({ core }) => (await import('../http/routes/status.ts')).statusRoutes(core),
+  shell: async ({ shells }) =>
+    (await import('../http/routes/shell.ts')).shellRoutes({ shells: await shells() }),
+  undo: async ({ jobs, shells }) =>
+    (await import('../http/routes/undo.ts')).undoRoutes({ ...(await jobs()), shells: await shells() }),
+  audit: async ({ core }) => (await import('../http/routes/audit.ts')).auditRoutes(core),
+  changes: async ({ core }) => (await import('../http/routes/changes.ts')).changeRoutes(core),
+  locks: async ({ core }) => (await import('../http/routes/locks.ts')).lockRoutes(core),
+  sessions: async ({ core }) => (await import('../http/routes/sessions.ts')).sessionRoutes(core),
   past: async ({ monitoring, jobs }) =>
     (await import('../http/routes/past.ts')).pastRoutes({ ...(await monitoring()), ...(await jobs()) }),
   health: async ({ monitoring }) =>
@@ -155,7 +158,11 @@ function partsOf(opened: Core, options: MonitoringOptions) {
     core.comparable.set(core.name, services.ensembleHandles.current);
     return { ...core, ...services };
   });
-  return { stack: context.stack, core, monitoring, jobs };
+  const shells = once(async () => {
+    const { ShellSessions } = await import('../writes/shell/shell-sessions.ts');
+    return context.stack.use(new ShellSessions(await jobs()));
+  });
+  return { stack: context.stack, core, monitoring, shells, jobs };
 }
 
 function once<T>(start: () => Promise<T>): () => Promise<T> {

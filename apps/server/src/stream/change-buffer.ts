@@ -1,5 +1,10 @@
 import type { Change } from '@vivarium/contract';
 
+const mergedWrites = new WeakMap<Change, number>();
+
+/** Returns the number of writes that a znode's change stands for, which includes those that it has replaced. */
+export const writesIn = (change: Change): number => mergedWrites.get(change) ?? 1;
+
 /** Changes that wait for the next batch. If a change replaces an earlier one, only the newer is sent. */
 export class ChangeBuffer {
   readonly #changes = new Map<string | number, Change>();
@@ -12,6 +17,8 @@ export class ChangeBuffer {
       this.#changes.set(this.#serial, change);
       return;
     }
+    const replaced = change.kind === 'znode' && change.change === 'changed' && this.#changes.get(key);
+    if (replaced) mergedWrites.set(change, writesIn(replaced) + 1);
     // Delete first, so that the new change goes to the end: it may depend on the changes queued before it.
     this.#changes.delete(key);
     this.#changes.set(key, change);

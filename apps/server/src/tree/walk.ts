@@ -13,17 +13,18 @@ export interface WalkResult<T> {
 }
 
 /**
- * Walks the whole tree, `size` znodes at a time, and collects the results. `select` chooses the paths to visit of each
+ * Walks the tree below `root`, `size` znodes at a time, and collects the results. `select` chooses the paths to visit of each
  * level.
  */
 export async function collectFromTree<T>(
   visit: Visit<T>,
   size: number,
   select: (level: string[], soFar: Readonly<WalkResult<T>>) => readonly string[],
+  root = '/',
 ): Promise<WalkResult<T>> {
   const all: WalkResult<T> = { found: [], visits: 0, depth: 0, isPartial: false };
   const alone = async (path: string) => ({ found: await visit(path), next: [] });
-  for (let level = ['/']; level.length > 0;) {
+  for (let level = [root]; level.length > 0;) {
     const paths = select(level, all);
     all.visits += paths.length;
     all.depth += 1;

@@ -351,6 +351,20 @@ export const foundRecipes = Type.Object(
 );
 export type FoundRecipes = Static<typeof foundRecipes>;
 
+/** If `all` is set, even a large subtree is searched completely. */
+export const locksQuery = Type.Object({ path: znodePath, all: foundQuery.properties.all }, noExtraKeys);
+
+export const foundLocks = Type.Object(
+  {
+    ...foundRecipes.properties,
+    recipes: Type.Array(recipeView),
+    /** Number of znodes that were not searched, because their ACLs deny reading. */
+    denied: Type.Integer(),
+  },
+  noExtraKeys,
+);
+export type FoundLocks = Static<typeof foundLocks>;
+
 /** A recipe that a page subscribes to. The server pushes each update as a stream change of kind `recipe`. */
 export const followedRecipe = Type.Object({ path: znodePath, as: orNull(recipeKind) }, noExtraKeys);
 export type FollowedRecipe = Static<typeof followedRecipe>;

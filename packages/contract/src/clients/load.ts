@@ -3,7 +3,11 @@ import { hex64, noExtraKeys, orNull, wallMs } from '../scalars.ts';
 import { blindSpot } from './session.ts';
 
 export const loadQuery = Type.Object(
-  { span: Type.Optional(Type.Union([Type.Literal('15m'), Type.Literal('1h'), Type.Literal('6h')])) },
+  {
+    span: Type.Optional(Type.Union([Type.Literal('15m'), Type.Literal('1h'), Type.Literal('6h')])),
+    /** Adds `clients.all`. */
+    all: Type.Optional(Type.Literal('true')),
+  },
   noExtraKeys,
 );
 export type LoadQuery = Static<typeof loadQuery>;
@@ -47,6 +51,10 @@ export const loadView = Type.Object(
     clients: ranking(Type.Object({ ...client, member: Type.Integer(), requests: rate }, noExtraKeys), {
       requests: rate,
       unmeasured: Type.Integer(),
+      /** The alias and the requests per second of every measured session. */
+      all: Type.Optional(
+        Type.Array(Type.Object({ alias: Type.String(), perSecond: Type.Number() }, noExtraKeys)),
+      ),
       own: Type.Optional(Type.Object({ sessions: Type.Integer(), requests: rate }, noExtraKeys)),
     }),
     hosts: ranking(

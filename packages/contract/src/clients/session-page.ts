@@ -113,6 +113,8 @@ export const sessionPage = Type.Object(
     hasSource: Type.Boolean(),
     isLastKnown: Type.Boolean(),
     hasIds: Type.Boolean(),
+    /** The names of the members, for a caller that does not follow the stream. */
+    members: Type.Optional(Type.Array(Type.Object({ id: Type.Integer(), name: Type.String() }, noExtraKeys))),
     /** Numbers of sessions. `late` includes `disconnected`. These and `withExpiry` leave out the dashboard's own. */
     counts: Type.Object(
       {

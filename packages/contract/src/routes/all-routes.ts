@@ -6,6 +6,7 @@ import { applicationsRoutes } from './applications.ts';
 import { auditRoutes } from './audit.ts';
 import { backupsRoutes } from './backups.ts';
 import { bulkRoutes } from './bulk.ts';
+import { changesRoutes } from './changes.ts';
 import { childrenRoutes } from './children.ts';
 import { connectionsRoutes } from './connections.ts';
 import { demoRoutes } from './demo.ts';
@@ -17,6 +18,7 @@ import { healthRoutes } from './health.ts';
 import { historyRoutes } from './history.ts';
 import { identityRoutes } from './identity.ts';
 import { jobsRoutes } from './jobs.ts';
+import { locksRoutes } from './locks.ts';
 import { meRoutes } from './me.ts';
 import { pageSessionRoutes } from './page-session.ts';
 import { pastRoutes } from './past.ts';
@@ -41,6 +43,7 @@ export const ROUTES = {
   audit: auditRoutes,
   backups: backupsRoutes,
   bulk: bulkRoutes,
+  changes: changesRoutes,
   children: childrenRoutes,
   connections: connectionsRoutes,
   demo: demoRoutes,
@@ -52,6 +55,7 @@ export const ROUTES = {
   history: historyRoutes,
   identity: identityRoutes,
   jobs: jobsRoutes,
+  locks: locksRoutes,
   me: meRoutes,
   pageSession: pageSessionRoutes,
   past: pastRoutes,

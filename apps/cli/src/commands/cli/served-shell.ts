@@ -140,11 +140,11 @@ export class ServedShell {
       notify(this.#explain(result));
       return { exitCode: 1, quits: false };
     }
-    const { session, lines, cut, terminalOnly, undo, job = null } = result;
+    const { session, lines, cut, terminalOnly, undo } = result;
     if (terminalOnly === null) this.#print(lines);
     else notify(`${terminalOnly} is not available with --url or a saved connection.`);
     if (cut !== null) notify(CUT[cut]);
-    if (undo !== undefined) notify(this.#api.undoAdvice(job, undo.id));
+    if (undo !== undefined) notify(this.#api.undoAdvice(undo.id));
     if (session !== this.#session) {
       await this.#api.post('POST /api/shell/close', { session });
       throw new StartError(

@@ -34,6 +34,21 @@ const LEFT_OUT: Readonly<Record<string, ReportRow['op']>> = { kept: 'keep', skip
 /** The details of skipped znodes that do not name the owner of an ephemeral one. */
 const NOT_EPHEMERAL: readonly string[] = ['KEEPER_SYSTEM_TREE', 'excluded', 'leftOutLater'];
 
+/** The results of a job that leave the target different from the source, and how their rows are printed. */
+const DIFFERENCES: Readonly<Record<string, ReportRow['op']>> = {
+  failed: 'fail',
+  inDoubt: 'fail',
+  notWritten: 'fail',
+  counterFailed: 'fail',
+  leftOver: 'keep',
+};
+
+export function differenceOf(item: JobItem): ReportRow[] {
+  const op = DIFFERENCES[item.what];
+  const reason = item.what === 'inDoubt' ? 'possibly written' : whyLeftOut(item);
+  return op === undefined ? [] : [{ op, path: item.path, warnings: [], reason }];
+}
+
 /** @param mayShow whether the row gets a `diff` */
 export function reportRow(row: PlanRow, mayShow: boolean, source?: string): ReportRow {
   const { op, path, data, what = '', warnings, isUncompared } = row;
@@ -66,7 +81,11 @@ function diffOf({ data, whole }: PlanRow): string[] | undefined {
   const { lineBreak } = data.after;
   const shown =
     isAlike || !lineBreak ? trimmed(after) : after.replace(lineBreak, JSON.stringify(lineBreak).slice(1, -1));
-  return diffSections(trimmed(before), shown)
+  return diffLines(trimmed(before), shown);
+}
+
+export function diffLines(before: string, after: string): string[] {
+  return diffSections(before, after)
     .filter(({ isFolded }) => !isFolded)
     .flatMap(({ rows }, index) => [
       ...(index === 0 ? [] : ['…']),
@@ -74,7 +93,8 @@ function diffOf({ data, whole }: PlanRow): string[] | undefined {
     ]);
 }
 
-function textOf(base64: string): string | null {
+/** Returns a value as text, unpacked if it is compressed; null if it is binary. */
+export function textOf(base64: string): string | null {
   const bytes = Buffer.from(base64, 'base64') as Bytes;
   const content = isText(bytes) ? bytes : (contentOf(bytes) ?? bytes);
   return isText(content) ? utf8.decode(content) : null;

@@ -8,7 +8,6 @@ import {
   type ImportBody,
   type ImportPlanBody,
   isFolderFormat,
-  type JobItem,
   type JobView,
   type PlanRow,
   protectingPrefix,
@@ -30,22 +29,15 @@ import { type CommandApi, type CommandOptions, openApi, rethrow } from '../../cl
 import { confirmByFlags } from '../../client/confirm-by-flags.ts';
 import { followJob, itemsOf, rowsOf } from '../../client/follow-job.ts';
 import { refusalOf } from '../../client/refusal.ts';
+import { undoCommand } from '../../client/undo-command.ts';
 import { checkUnlockReason, whileUnlocked } from '../../client/unlock.ts';
-import { type ReportRow, reportRow, rowLines, whyLeftOut } from './import-report.ts';
+import { differenceOf, type ReportRow, reportRow, rowLines } from './import-report.ts';
 import { type ImportSource, readSource } from './read-source.ts';
 import { type SourceReading, type UploadedSource, uploadSources } from './upload-sources.ts';
 
 const NOTES: readonly string[] = IMPORT_NOTES;
 const UNSETTLED =
   'No differences were found, but another job is changing this target or is waiting to change it. Let that job end, or cancel it under Jobs in the dashboard, and then deploy again.';
-/** The results of a job that leave the target different from the source, and how their rows are printed. */
-const DIFFERENCES: Readonly<Record<string, ReportRow['op']>> = {
-  failed: 'fail',
-  inDoubt: 'fail',
-  notWritten: 'fail',
-  counterFailed: 'fail',
-  leftOver: 'keep',
-};
 
 export interface ImportOptions extends CommandOptions {
   readonly source: string;
@@ -85,6 +77,7 @@ interface JobReport {
   /** The planned writes that were not made, and the znodes that pruning has left over. */
   readonly failed: readonly { readonly path: string; readonly reason: string }[];
   readonly undo: string | null;
+  readonly undoCommand?: string | undefined;
   /** For a direct import with an undo: the only place where that is stored. */
   readonly undoDirectory?: string | undefined;
 }
@@ -296,12 +289,6 @@ function write(api: CommandApi, preview: Preview, options: ImportOptions): Promi
   });
 }
 
-function differenceOf(item: JobItem): ReportRow[] {
-  const op = DIFFERENCES[item.what];
-  const reason = item.what === 'inDoubt' ? 'possibly written' : whyLeftOut(item);
-  return op === undefined ? [] : [{ op, path: item.path, warnings: [], reason }];
-}
-
 async function reportJob(api: CommandApi, job: JobView, options: ImportOptions): Promise<JobReport> {
   const { print, notify } = options;
   const { id, state, fault, rejectedBy, undo } = job;
@@ -320,11 +307,19 @@ async function reportJob(api: CommandApi, job: JobView, options: ImportOptions):
   if (rejectedBy !== undefined) notify(`${rejectedBy} rejected the import.`);
   else if (fault !== null) notify(fault.code === 'TARGET_CHANGED' ? refusalOf(fault).message : fault.meaning);
   else if (state !== 'done') notify(`The import was ${state === 'cancelled' ? 'canceled' : state}.`);
-  if (undo !== null) print(api.undoAdvice(id, undo.id));
   const undoDirectory = undo === null ? undefined : (dataDirOf(options) ?? undefined);
   if (undoDirectory !== undefined)
     print(
       `The undo exists only in the data directory ${undoDirectory}, which holds the old values unencrypted. On a temporary machine, such as a CI runner, keep a private copy of that directory, or deploy through a team server with --url.`,
     );
-  return { id, state, counts: Object.fromEntries(job.counts), failed, undo: undo?.id ?? null, undoDirectory };
+  if (undo !== null) print(api.undoAdvice(undo.id));
+  return {
+    id,
+    state,
+    counts: Object.fromEntries(job.counts),
+    failed,
+    undo: undo?.id ?? null,
+    undoCommand: undo === null ? undefined : undoCommand(undo.id, options.via.naming),
+    undoDirectory,
+  };
 }

@@ -14,6 +14,7 @@ import { CloseStack, DEFAULT_DATA_DIR, omitUnset, openScratch } from '@vivarium/
 import {
   apiError,
   type CommandConnection,
+  type ConnectedEnsemble,
   FaultError,
   markOf,
   openDataFolder,
@@ -25,6 +26,7 @@ import { confirmByFlags } from '../../client/confirm-by-flags.ts';
 import { type DirectApi, openDirectApi } from '../../client/direct-api.ts';
 import { followJob, itemsOf, rowsOf } from '../../client/follow-job.ts';
 import { resolveEnsemble } from '../../client/resolve-ensemble.ts';
+import { undoAdvice } from '../../client/undo-command.ts';
 import { checkUnlockReason } from '../../client/unlock.ts';
 import { leftOutOf, previewLines, resultLines } from './subtree-report.ts';
 
@@ -32,6 +34,8 @@ export interface SubtreeOptions extends RestoreSource {
   /** The root of the subtree, below the chroot of the connection. */
   readonly path: string;
   readonly connection: CommandConnection;
+  /** Returns the `naming` of a `Target`, given the name of the file's entry that was chosen. */
+  readonly naming?: (entry: string | undefined) => readonly string[];
   readonly print: (line: string) => void;
   /** Unlocks a locked ensemble for this restore, with this reason in the audit log. */
   readonly unlockReason?: string | undefined;
@@ -74,7 +78,7 @@ export async function restoreSubtree(options: SubtreeOptions): Promise<SubtreeOu
       ])
         print(line);
       const api = await openDirectApi(external, { dataDir, backupsDir: dir, print, signal }, stack);
-      return await previewAndWrite(api, external.label, at, options);
+      return await previewAndWrite(api, external, at, options);
     } catch (error) {
       return rethrow(error);
     }
@@ -93,7 +97,7 @@ function lockLine(api: DirectApi, connection: string, unlockReason: string | und
 
 async function previewAndWrite(
   api: DirectApi,
-  label: string,
+  { label, name }: ConnectedEnsemble,
   at: string,
   options: SubtreeOptions,
 ): Promise<SubtreeOutcome> {
@@ -126,7 +130,7 @@ async function previewAndWrite(
   const request = { ...subject, ...body, plan: preview.id, digest: preview.digest ?? '', guard: given };
   const job = await follow(await api.post('POST /api/past/restore', request));
   for (const line of resultLines(preview, job, await itemsOf(api, job))) print(line);
-  if (job.undo !== null) print(api.undoAdvice(job.id, job.undo.id));
+  if (job.undo !== null) print(undoAdvice(job.undo.id, options.naming?.(name)));
   const isWhole = job.state === 'done' && job.fault === null && leftOutOf(job) + leftOutOf(preview) === 0;
   return isWhole ? 'done' : 'partly';
 }

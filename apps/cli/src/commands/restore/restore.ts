@@ -2,7 +2,13 @@ import { type CommandConnection, restoreFolder } from '@vivarium/server';
 import type { Input } from '../../flags/command.ts';
 import { firstGiven, znodePath } from '../../flags/flag.ts';
 import { sourceOf } from '../../flags/source-flags.ts';
-import { DIRECT_FLAGS, directTargetOf, namesEnsemble } from '../../flags/target-flags.ts';
+import {
+  DIRECT_FLAGS,
+  directTargetOf,
+  namesEnsemble,
+  namingOf,
+  withEnvironment,
+} from '../../flags/target-flags.ts';
 import { UsageError } from '../../flags/usage-error.ts';
 import type { Terminal } from '../../terminal/terminal.ts';
 import type { FLAGS } from './command.ts';
@@ -71,6 +77,13 @@ async function intoEnsemble(
     ...source,
     path,
     connection: { ...connection, ...(connectConfig && { connectConfig }) },
+    naming(entry) {
+      const { ensemble: _, ...own } = flags;
+      const given = withEnvironment(own, { streams: terminal.streams, notify() {} });
+      // --name replaces the name of the entry.
+      const ensemble = connectConfig && (flags.name === undefined ? entry : source.ensemble);
+      return namingOf(ensemble ? { ...given, ensemble } : given);
+    },
     print: terminal.print,
     confirm,
     unlockReason,

@@ -2,12 +2,12 @@ import type { StopCheck } from '@vivarium/contract';
 import { printable, StartError } from '@vivarium/host';
 import { FaultError } from '@vivarium/server';
 import { type CommandApi, inTerminal, withApi } from '../../client/command-api.ts';
+import { untilStopped } from '../../client/until-stopped.ts';
 import type { FlagValues } from '../../flags/flag.ts';
 import { targetOf } from '../../flags/target-flags.ts';
 import type { Terminal } from '../../terminal/terminal.ts';
 import type { FLAGS } from './command.ts';
 import { printReport } from './status.ts';
-import { untilStopped } from './until-stopped.ts';
 
 const EXIT_CODES = { safe: 0, down: 1, unsafe: 2, unknown: 3 } as const;
 const STYLES = { safe: 'green', down: 'yellow', unsafe: 'red', unknown: 'yellow' } as const;

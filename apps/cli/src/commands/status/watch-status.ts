@@ -2,13 +2,13 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { StatusChanges } from '@vivarium/contract';
 import { StartError } from '@vivarium/host';
 import { type CommandApi, inTerminal, withApi } from '../../client/command-api.ts';
+import { untilStopped } from '../../client/until-stopped.ts';
 import type { FlagValues } from '../../flags/flag.ts';
 import { targetOf } from '../../flags/target-flags.ts';
 import type { Terminal } from '../../terminal/terminal.ts';
 import { type ChangeLine, ChangeLines, textOf, timeOf } from './change-lines.ts';
 import type { FLAGS } from './command.ts';
 import { printReport } from './status.ts';
-import { untilStopped } from './until-stopped.ts';
 
 /** The records have their own times, so this delays a line but does not change it. */
 const POLL_MS = 500;

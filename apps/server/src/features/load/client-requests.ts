@@ -89,7 +89,7 @@ export class ClientRequests {
     );
   }
 
-  view(period: Period, name: NameClient): Pick<LoadView, 'clients' | 'hosts'> {
+  view(period: Period, name: NameClient, withAll = false): Pick<LoadView, 'clients' | 'hosts'> {
     const latest = this.#latest;
     if (!isCurrent(latest, period)) return { clients: null, hosts: null };
     const head = { ...headOf(latest), requests: this.#clients.total(period) };
@@ -107,8 +107,10 @@ export class ClientRequests {
       requests: this.#hosts.of(host, each.perSecond, period),
     }));
     const own = { sessions: latest.ownSessions, requests: this.#own.total(period) };
+    const all =
+      withAll && latest.rows.map(({ line, perSecond }) => ({ alias: name(line.session).alias, perSecond }));
     return {
-      clients: { ...head, rows: clients, unmeasured: latest.unmeasured, own },
+      clients: { ...head, rows: clients, unmeasured: latest.unmeasured, own, ...(all && { all }) },
       hosts: { ...head, rows: hosts, count: latest.hosts.length },
     };
   }

@@ -73,7 +73,7 @@ export class LoadMeter {
   }
 
   /** Set `withIds` to include the real session ids, for users with the right to end sessions. */
-  async view({ span = '15m' }: LoadQuery, withIds: boolean): Promise<LoadView> {
+  async view({ span = '15m', all }: LoadQuery, withIds: boolean): Promise<LoadView> {
     const { source, aliases, isOwn, wallMs } = this.#deps;
     const { transactions } = source;
     await Promise.race([this.#asked.get(), delay(WAIT_MS, undefined, { ref: false })]);
@@ -87,7 +87,7 @@ export class LoadMeter {
     const maySee = (path: string): boolean => transactions.reader?.maySee(path) === true;
     return {
       ...period,
-      ...this.#requests.view(period, name),
+      ...this.#requests.view(period, name, all === 'true'),
       ...this.#paths.view(period),
       writers: this.#writes.view(period, { name, addresses: this.#requests.addresses(), maySee }),
       hasTap: transactions.history !== null || transactions.reader !== null,

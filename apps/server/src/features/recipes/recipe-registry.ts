@@ -1,9 +1,12 @@
+import { inParallel } from '@vivarium/base';
 import { ZooKeeperError } from '@vivarium/client';
 import {
   type Change,
   type FollowedRecipe,
+  type FoundLocks,
   type FoundRecipes,
   LARGE_ZNODE_SHARE,
+  RECIPE_SEARCH_NODES_MAX,
   type RecipeKind,
   type RecipeView,
   withSummary,
@@ -19,12 +22,12 @@ import { type Age, ageOf, failureOf, type IndexResult, isRead } from '../../tree
 import type { TreeIndex } from '../../tree/index/tree-index.ts';
 import type { Demand, IndexView } from '../../tree/index/view.ts';
 import type { ReplicaSource } from '../../tree/replica.ts';
-import { orNull, type TreeReader } from '../../tree/tree-reader.ts';
+import { bulkReader, orNull, orThrow, type TreeReader } from '../../tree/tree-reader.ts';
 import { CLAIM_SUFFIXES, isIdleLine } from './claims-path.ts';
 import { RecipeMemory } from './recipe-memory.ts';
 import type { RecipeReader } from './recipe-reader.ts';
 import { RecipeSurvey, type SurveyResult } from './recipe-survey.ts';
-import { isInternal, type RecipeSearchResult } from './search-recipes.ts';
+import { isInternal, type RecipeSearchResult, searchRecipes } from './search-recipes.ts';
 
 /** Shortest time between two reads of a recipe, ms. */
 const READ_MS = 250;
@@ -43,6 +46,8 @@ const BRIDGED_MS = 30_000;
 const CATCH_UP_MS = 5_000;
 /** Maximum number of recipes whose history is kept in memory. */
 const REMEMBERED_MAX = 500;
+
+const LOCKS_IN_FLIGHT = 16;
 
 /** A tracked recipe, which is reread whenever its znodes change. */
 interface RegistryEntry {
@@ -186,6 +191,32 @@ export class RecipeRegistry {
     };
   }
 
+  /** Searches a subtree anew, and reads each of its locks and elections. @throws NONODE, and the errors of a read */
+  async locksBelow(root: string, isAll: boolean): Promise<FoundLocks> {
+    const { hub, tree } = this.#deps;
+    orThrow(await tree.stat(root));
+    const bulk = bulkReader(tree);
+    let denied = 0;
+    const children: TreeReader['children'] = async (path) => {
+      const read = await bulk.children(path);
+      if (read === 'NOAUTH') denied += 1;
+      return read;
+    };
+    const limit = isAll ? {} : { nodesMax: RECIPE_SEARCH_NODES_MAX };
+    const { recipes, ...search } = (await searchRecipes({ ...bulk, children }, { root, ...limit })).found;
+    const lines = recipes.filter(({ kind }) => kind === 'lock' || kind === 'election');
+    const views = await inParallel(lines, LOCKS_IN_FLIGHT, async (found) => {
+      // A tracked recipe knows when its holder took over. Tracking all others would displace those histories.
+      if (this.#remembered.has(keyOf({ path: found.path, as: null }))) {
+        return this.view(found.path, null).catch(nullIfDeleted);
+      }
+      const memory = new RecipeMemory(hub.nowMs);
+      memory.recognised = found;
+      return this.reader.read(bulk, found.path, null, memory);
+    });
+    return { ...search, atMs: hub.nowMs, denied, recipes: views.filter((view) => view !== null) };
+  }
+
   /** Drops the history of the affected recipes, which contains znode data, and reads them again. */
   forgetValues(isAffected: (path: string) => boolean): void {
     for (const { recipe, memory, isRequested } of [...this.#remembered.values()]) {
@@ -317,4 +348,9 @@ function concerned(changed: string): string[] {
   if (parent === null) return [changed];
   const suffix = CLAIM_SUFFIXES.find((each) => parent.endsWith(each));
   return suffix === undefined ? [changed, parent] : [changed, parent, parent.slice(0, -suffix.length)];
+}
+
+function nullIfDeleted(error: unknown): null {
+  if (error instanceof FaultError && error.fault.code === 'NONODE') return null;
+  throw error;
 }

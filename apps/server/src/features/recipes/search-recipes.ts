@@ -22,6 +22,8 @@ const LENGTH_BYTES = 4;
 const NOT_SEARCHED = new Set(['/zookeeper', parentOf(CANARY_PATH)]);
 
 interface SearchOptions {
+  /** Default: `/`. Any other root is searched in its whole width. */
+  readonly root?: string;
   /** Limits the search, also in depth and width. Default: the whole tree. */
   readonly nodesMax?: number;
   /** Returns the recipe found at `path` earlier. A lock, election or queue cannot be recognised while it is empty. */
@@ -39,11 +41,10 @@ export interface RecipeSearchResult {
 /** Searches the tree for recipes, breadth-first. Those near the root are found even if the search stops early. */
 export async function searchRecipes(
   tree: TreeReader,
-  { nodesMax, recognisedAt, largeBytes = Number.POSITIVE_INFINITY }: SearchOptions = {},
+  { root = '/', nodesMax, recognisedAt, largeBytes = Number.POSITIVE_INFINITY }: SearchOptions = {},
 ): Promise<RecipeSearchResult> {
   const isAll = nodesMax === undefined;
   const large: RecipeSearchResult['large'] = [];
-  const widthMax = isAll ? Number.POSITIVE_INFINITY : WIDTH_MAX;
   let started = 0;
   let isCut = false;
   const visit: Visit<FoundRecipe | null> = async (path) => {
@@ -65,6 +66,7 @@ export async function searchRecipes(
     // Do not descend into a recognised recipe such as a lock or a queue, which contains only its items.
     const isEnd = recognised !== null && recognised.confidence !== 'possible';
     if (isEnd || isSession(stat.ephemeralOwner)) return { found: recipe, next: [] };
+    const widthMax = isAll || (path === root && root !== '/') ? Number.POSITIVE_INFINITY : WIDTH_MAX;
     isCut ||= names.length > widthMax;
     const children = names.slice(0, widthMax).map((name) => joinPath(path, name));
     return {
@@ -72,10 +74,15 @@ export async function searchRecipes(
       next: children.filter((child) => !NOT_SEARCHED.has(child) && !isIdleLine(child)),
     };
   };
-  const { found, visits, isPartial } = await collectFromTree(visit, IN_FLIGHT, (level, { depth, visits }) => {
-    if (isAll) return level;
-    return depth > DEPTH_MAX ? [] : level.slice(0, nodesMax - visits);
-  });
+  const { found, visits, isPartial } = await collectFromTree(
+    visit,
+    IN_FLIGHT,
+    (level, { depth, visits }) => {
+      if (isAll) return level;
+      return depth > DEPTH_MAX ? [] : level.slice(0, nodesMax - visits);
+    },
+    root,
+  );
   return {
     found: { recipes: found.filter((each) => each !== null), looked: visits, isPartial: isPartial || isCut },
     large: large.sort((a, b) => b.bytes - a.bytes).slice(0, LARGE_MAX),

@@ -19,6 +19,7 @@ interface SessionRouteDeps {
   readonly sessionPages: SessionPages;
   readonly load: LoadMeter;
   readonly fourLetter: FourLetterClient;
+  readonly viewModel: { readonly nameOf: (member: number) => string };
   readonly aliases: SessionAliases;
   readonly may: EnsembleAuthorizer;
   readonly rules: () => EnsembleRules;
@@ -30,6 +31,7 @@ export const sessionRoutes = ({
   sessionPages,
   load,
   fourLetter,
+  viewModel,
   aliases,
   may,
   rules,
@@ -37,7 +39,10 @@ export const sessionRoutes = ({
 }: SessionRouteDeps): Routes =>
   implementRoutes('sessions', {
     'GET /api/sessions': ({ principal }) => sessions.list(may(principal, 'operate')),
-    'POST /api/sessions/page': ({ body, principal }) => sessionPages.page(body, may(principal, 'operate')),
+    'POST /api/sessions/page': async ({ body, principal }) => ({
+      ...(await sessionPages.page(body, may(principal, 'operate'))),
+      members: fourLetter.members.map(({ id }) => ({ id, name: viewModel.nameOf(id) })),
+    }),
     'GET /api/sessions/blast': ({ query, principal }) =>
       sessions.blast(query.alias, may(principal, 'operate')),
     'GET /api/sessions/of': ({ query }) => sessions.ofZnode(query.path),

@@ -47,12 +47,20 @@ const SETTINGS = [
   `${ENSEMBLES}/*/roots/*/moves.json`,
 ];
 
+/** The files that list and describe the changes that can be undone. */
+const UNDO_RECORDS = [
+  '{audit*,labels}.jsonl',
+  `${ENSEMBLES}/*/undo/*.jsonl`,
+  `${ENSEMBLES}/*/roots/*/undo/*.jsonl`,
+];
+
 /** Returns a temporary data folder with the settings of `dataDir`, for a command that must neither lock nor create that. */
-export async function openFolderCopy(dataDir: string, stack: CloseStack): Promise<string> {
+export async function openFolderCopy(dataDir: string, stack: CloseStack, withUndo = false): Promise<string> {
   const { dir, release } = await openScratch(tmpdir());
   stack.defer(release);
   if (existsSync(dataDir))
-    for await (const file of glob(SETTINGS, { cwd: dataDir })) await cp(join(dataDir, file), join(dir, file));
+    for await (const file of glob(withUndo ? [...SETTINGS, ...UNDO_RECORDS] : SETTINGS, { cwd: dataDir }))
+      await cp(join(dataDir, file), join(dir, file));
   return dir;
 }
 

@@ -1,4 +1,5 @@
 import { Link } from '@tanstack/react-router';
+import { holdTimeText } from '@vivarium/base';
 import type { FoundRecipe, RecipeKind, RecipeSummary } from '@vivarium/contract';
 import type { ReactNode } from 'react';
 import { useApplications } from '../../shared/applications/use-applications.ts';
@@ -17,7 +18,6 @@ import { Status } from '../../shared/ui/notes/status.tsx';
 import { Table, UnknownValue } from '../../shared/ui/table/table.tsx';
 import { Confidence } from './confidence.tsx';
 import type { RecipeTranslate } from './en.ts';
-import { holdTimeText } from './hold-time.ts';
 import css from './recipes.module.css';
 import { useReferenceTime } from './reference-time.ts';
 

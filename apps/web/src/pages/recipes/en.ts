@@ -1,9 +1,11 @@
+import { RECIPE_EN } from '@vivarium/base';
 import type { Catalogue } from '../../shared/i18n/message.ts';
 import { formatInteger, plural } from '../../shared/i18n/plural.ts';
 import { SPAN_EN } from '../../shared/i18n/span-text.ts';
 import { createTexts, type TranslateArea } from '../../shared/i18n/texts.ts';
 
 export const en = {
+  ...RECIPE_EN,
   ...SPAN_EN,
   'kind.lock': 'Lock',
   'kind.election': 'Election',
@@ -35,7 +37,6 @@ export const en = {
 
   'found.looking': 'Scanning the tree…',
   'found.unread': 'Not scanned yet: no member is serving requests.',
-  'found.looked': ({ n }) => `Scanned ${plural(n, 'znode', 'znodes')}`,
   'found.partial': ({ n, total }) => `Scanned ${formatInteger(n)} of ${formatInteger(total)} znodes`,
   'found.all': 'Scan all znodes',
 
@@ -101,9 +102,6 @@ export const en = {
   watched: ({ age }) => `Vivarium has been monitoring this znode for ${age}`,
   reading: 'Reading…',
 
-  'state.holds': ({ age }) => `held for ${age}`,
-  'state.leads': ({ age }) => `leading for ${age}`,
-  'state.waits': ({ age }) => `waiting for ${age}`,
   'state.standsBy': ({ age }) => `waiting for ${age}`,
   'state.unconfirmed.lock': 'last known holder',
   'state.unconfirmed.election': 'last known leader',
@@ -115,19 +113,14 @@ export const en = {
     'Each arrow points to the znode that a client is watching. Solid: reported by the server. Dashed: inferred from the recipe.',
   masked: 'value masked',
   token: 'fencing token',
-  noSession: 'no owner session',
-  more: ({ n }) => `${formatInteger(n)} more not shown.`,
 
-  range: ({ min, max }) => `${min} to ${max}`,
+  'lock.free': 'The lock is not held.',
   'ownLock.title': 'A session is waiting behind its own lock.',
   ownLock: ({ name }) =>
     `${name} belongs to the session that holds the lock. If the same thread requested the lock twice, it is deadlocked.`,
-  'ownLock.short': 'waiting behind its own lock',
-  'heading.partial': 'in the scanned part of the tree',
   'lock.next': ({ holder, next }) => `When ${holder} releases the lock, ${next} will acquire it.`,
   'lock.nextOfMany': ({ next }) => `When all readers have released the lock, ${next} will acquire it.`,
   'lock.alone': ({ holder }) => `${holder} holds the lock. No clients are waiting.`,
-  'lock.free': 'The lock is not held.',
   'lock.and': ' and ',
   'lock.line': 'Lock queue',
   'thunderingHerd.title': 'Thundering herd.',

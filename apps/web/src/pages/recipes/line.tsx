@@ -1,9 +1,9 @@
+import { holdTimeText } from '@vivarium/base';
 import type { RecipeParticipant } from '@vivarium/contract';
 import { spanText } from '../../shared/i18n/span-text.ts';
 import { recipeName } from '../../shared/recipes/recipe-name.ts';
 import { ZnodeLink } from '../../shared/ui/links/znode-link.tsx';
 import type { RecipeTranslate } from './en.ts';
-import { holdTimeText } from './hold-time.ts';
 import { Leaf } from './leaf.tsx';
 import css from './line.module.css';
 import { arrowsOf, GUTTER_PX, LEAF_PX, middleOf, ROW_PX } from './line-shape.ts';

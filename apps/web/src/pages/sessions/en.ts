@@ -1,17 +1,14 @@
+import { SESSION_EN } from '@vivarium/base';
 import type { Catalogue } from '../../shared/i18n/message.ts';
 import { plural } from '../../shared/i18n/plural.ts';
 import { createTexts, type TranslateArea } from '../../shared/i18n/texts.ts';
 
 export const en = {
+  ...SESSION_EN,
   title: 'Sessions',
   list: 'All sessions',
   lastKnown: ({ time }) => `Showing the last known state, from ${time}.`,
   unreported: 'The session list is unavailable',
-  unlisted: 'None of the members provide a session list.',
-  'owners.only': 'Sessions without ephemeral znodes are not listed.',
-  'owners.partial':
-    'Only part of the tree was searched because of its size or ACLs. There may be more ephemeral znodes.',
-  'owners.unread': 'The tree has not been searched for ephemeral znodes yet.',
   caption: ({ n }) => plural(n, 'session', 'sessions'),
   'heading.late': ({ n }) => `${plural(n, 'session is', 'sessions are')} about to expire.`,
   'heading.disconnected': ({ n }) =>
@@ -29,7 +26,6 @@ export const en = {
   filter: 'Search sessions',
   filterHint: 'Session ID, host, path, or a pasted log line',
   searching: 'Searching…',
-  wholeId: 'Enter the full session ID. Searching by prefix requires permission to close sessions.',
   again: 'Refresh',
   reading: 'Loading sessions…',
   client: 'Client',
@@ -39,19 +35,11 @@ export const en = {
   ephemerals: 'Ephemerals',
   lastSeen: 'Last seen',
   expires: 'Expires in',
-  own: 'Vivarium’s own',
   ms: ({ s }) => `${s} s`,
   expiresIn: ({ s }) => `${s} s`,
   expiring: 'now',
-  onlyOwn: ({ n }) => `No client sessions besides Vivarium’s own (${n}).`,
-  noMatch: 'No matching sessions.',
-  noId: 'No session has this ID. It was closed or has expired.',
-  idUnlisted: 'No listed session has this ID. The list is incomplete, so the session may still exist.',
-  noOwner: 'No session owns an ephemeral znode at or below this path.',
   cut: ({ shown, total }) => `Showing ${shown} of ${total}. Use search to find the rest.`,
   noTimeouts: 'Sessions do not expire while there is no leader.',
-  late: 'late heartbeat',
-  disconnected: 'disconnected',
   rest: ({ n }) => `${n} more`,
   showMore: ({ n }) => `Show ${n} more`,
   heard: ({ s }) => `with a heartbeat in the last ${s} s`,

@@ -1,9 +1,9 @@
+import { isOfOwners, isWhole } from '@vivarium/base';
 import type { SessionPage } from '@vivarium/contract';
 import type { ReactNode } from 'react';
 import { useTranslate } from '../../shared/i18n/language.ts';
 import { PageHeading } from '../../shared/ui/layout/page-heading.tsx';
 import { type SessionTranslate, useSessionTexts } from './en.ts';
-import { isOfOwners, isWhole } from './use-sessions.ts';
 
 export interface SessionsHeadingProps {
   /** Null while nothing is known about the sessions. */

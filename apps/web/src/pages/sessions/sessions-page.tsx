@@ -1,6 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { useNavigate, useSearch } from '@tanstack/react-router';
-import { readSessionSearch, type SessionPage, type SessionSearch } from '@vivarium/contract';
+import { isOfOwners, isWhole, listLimits, noMatchText, provesEnd } from '@vivarium/base';
+import { readSessionSearch, type SessionPage } from '@vivarium/contract';
 import { useEffect, useRef, useState } from 'react';
 import { blastQuery } from '../../shared/api/sessions.ts';
 import { useSessionRoles } from '../../shared/applications/session-roles.ts';
@@ -23,7 +24,7 @@ import { Loading } from '../../shared/ui/table/table.tsx';
 import { GROUPINGS, type SessionsSearch } from '../../shared/url/page-search.ts';
 import { clientName } from './client-name.ts';
 import { CloseDialog } from './close-dialog.tsx';
-import { type SessionTranslate, useSessionTexts } from './en.ts';
+import { useSessionTexts } from './en.ts';
 import { SessionPane } from './session-pane.tsx';
 import { SessionTable } from './session-table.tsx';
 import css from './sessions.module.css';
@@ -32,7 +33,6 @@ import { Summary } from './summary.tsx';
 import { useOpenGroups } from './table-groups.tsx';
 import { useSearchText } from './use-search-text.ts';
 import { useSessionPage } from './use-session-page.ts';
-import { isOfOwners, isWhole, provesEnd } from './use-sessions.ts';
 import { ZnodeNote } from './znode-note.tsx';
 
 const ALIAS_MAX = 64;
@@ -169,17 +169,6 @@ export function SessionsPage() {
   );
 }
 
-/** Says why a search found nothing. It claims an end or an absence only if the list is complete. */
-function noMatchText(
-  { isWholeId, digits, path }: SessionSearch,
-  list: SessionPage,
-  t: SessionTranslate,
-): string {
-  if (isWholeId) return t(provesEnd(list) ? 'noId' : 'idUnlisted');
-  if (digits !== null && !list.hasIds) return t('wholeId');
-  return t(path !== null && isWhole(list) ? 'noOwner' : 'noMatch');
-}
-
 /** Says why no session is listed. */
 function Unreported({ list }: { readonly list: SessionPage }) {
   const t = useSessionTexts();
@@ -226,15 +215,11 @@ function Notes({ list }: { readonly list: SessionPage }) {
           {t('lastKnown', { time: formatTime(knownAtMs) })}
         </p>
       )}
-      {owners?.isPartial === true ? (
-        <p className="note">{t(owners.state === 'unread' ? 'owners.unread' : 'owners.partial')}</p>
-      ) : null}
-      {isOfOwners(list) && owners !== undefined && owners.state !== 'unread' ? (
-        <p className="note">{t('owners.only')}</p>
-      ) : null}
-      {owners === undefined && !list.hasSource && !isLastKnown ? (
-        <p className="note">{t('unlisted')}</p>
-      ) : null}
+      {listLimits(list).map((key) => (
+        <p key={key} className="note">
+          {t(key)}
+        </p>
+      ))}
     </>
   );
 }

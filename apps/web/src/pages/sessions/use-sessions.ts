@@ -1,5 +1,5 @@
 import { useQueries } from '@tanstack/react-query';
-import type { RecipeView, SessionList, SessionPage } from '@vivarium/contract';
+import type { RecipeView } from '@vivarium/contract';
 import { recipeQuery } from '../../shared/api/recipes.ts';
 import { parentOf } from '../../shared/path.ts';
 import { useLiveRecipes } from '../../shared/recipes/use-detected-recipes.ts';
@@ -8,25 +8,6 @@ import { useLiveRecipes } from '../../shared/recipes/use-detected-recipes.ts';
 const RECIPES_MAX = 8;
 /** Interval between scans for recipes while the selected session may take part in one, ms. */
 const RECIPES_MS = 30_000;
-
-/**
- * Returns whether the session list is complete. It is complete if all members answered, or if it uses the observer tap
- * (the dashboard's feed of the leader's transactions).
- */
-export function isWhole({ blind, sources }: Pick<SessionList, 'blind' | 'sources'>): boolean {
-  return blind.length === 0 || (sources ?? []).some(({ name }) => name === 'tap');
-}
-
-/** Whether a session that is not in the list has ended. Only the leader knows those that are between two members. */
-export function provesEnd(list: SessionPage | undefined): boolean {
-  if (list === undefined || list.isLastKnown || !isWhole(list)) return false;
-  return list.timeoutsCount || (list.sources ?? []).some(({ name }) => name === 'tap');
-}
-
-/** Whether the list has only the owners of ephemeral znodes, because no member lists its sessions. */
-export function isOfOwners(list: SessionPage | undefined): boolean {
-  return list?.owners !== undefined && !list.hasSource;
-}
 
 /** Returns the detected recipes (such as locks) that these ephemeral nodes belong to, at most `RECIPES_MAX`. */
 export function useHeldRecipes(paths: readonly string[]): readonly RecipeView[] {

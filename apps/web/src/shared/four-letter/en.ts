@@ -1,8 +1,10 @@
+import { FOUR_LETTER_EN } from '@vivarium/base';
 import type { Catalogue } from '../i18n/message.ts';
 import { plural } from '../i18n/plural.ts';
 import { createTexts } from '../i18n/texts.ts';
 
 export const en = {
+  ...FOUR_LETTER_EN,
   word: 'Command',
   form: 'Shown as',
   parsed: 'Parsed',
@@ -16,11 +18,8 @@ export const en = {
   readAt: ({ age }) => `read ${age}`,
   notParsed: 'This response is plain text.',
   filter: 'Filter names',
-  refused: ({ member, word }) => `Blocked on ${member}: ${word}.`,
   byAdminServer: ({ word, url }) =>
     `The ${word} four-letter command is not allowed. This response is from the AdminServer at ${url}`,
-  silent: ({ member, word, cause }) => `${member} did not respond to ${word}: ${cause}`,
-  unasked: ({ member, word, cause }) => `Vivarium did not send ${word} to ${member}: ${cause}`,
   possibleWatchers: ({ n }) =>
     `${plural(n, 'session is watching', 'sessions are watching')} a parent and will also be notified if the watch is recursive:`,
   blind: 'Blocked or unanswered four-letter commands',

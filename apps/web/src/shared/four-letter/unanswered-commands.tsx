@@ -1,10 +1,10 @@
+import { blindText, joinBlind } from '@vivarium/base';
 import type { BlindSpot } from '@vivarium/contract';
 import { useExplainReason } from '../i18n/language.ts';
 import { useMemberName, useShortenNames } from '../stores/member-names.ts';
 import { VisibilityLink } from '../ui/links/visibility-link.tsx';
 import { StatusIcon } from '../ui/notes/status.tsx';
 import { useFourLetterTexts } from './en.ts';
-import { joinBlind } from './join-blind.ts';
 import css from './unanswered-commands.module.css';
 import { isBlocked, useIsWithheld } from './use-blocked-commands.ts';
 
@@ -23,11 +23,6 @@ export function UnansweredCommands({ blind, isBrief = false }: UnansweredCommand
   const isWithheld = useIsWithheld();
   const shown = isBrief ? blind.filter(({ word }) => !isWithheld(blind, word)) : blind;
   if (shown.length === 0) return null;
-  const sentenceOf = (code: string, facts: { member: string; word: string; cause: string }): string => {
-    // These two limit an answer that the member gave.
-    if (code === 'watchesIncomplete' || code === 'membersUnknown') return facts.cause;
-    return t(code === 'memberNotPolled' ? 'unasked' : 'silent', facts);
-  };
   const joined = joinBlind(shown);
   const linked = isBrief ? undefined : joined.findLast((each) => each.isBlocked);
   return (
@@ -38,17 +33,13 @@ export function UnansweredCommands({ blind, isBrief = false }: UnansweredCommand
         const member = each.ids.map(nameOf).join(', ');
         const word = each.words.join(', ');
         const key = `${word} ${member} ${cause}`;
+        const sentence = blindText(each, { member, word, cause }, t);
         if (each.isBlocked)
           return (
             <li key={key} className="soft">
-              {t('refused', { member, word })} {each === linked ? <VisibilityLink /> : null}
+              {sentence} {each === linked ? <VisibilityLink /> : null}
             </li>
           );
-        const sentence = sentenceOf(reason.code, {
-          member,
-          word,
-          cause,
-        });
         return reason.code === 'watchesIncomplete' ? (
           <li key={key} className="soft">
             {sentence}

@@ -1,3 +1,4 @@
+import { UNDO_JOB_EN } from '@vivarium/base';
 import type { Catalogue } from '../i18n/message.ts';
 import { formatInteger, plural } from '../i18n/plural.ts';
 import { createTexts } from '../i18n/texts.ts';
@@ -6,6 +7,7 @@ import { en as holderNotes } from './holder-en.ts';
 import { en as keptReasons } from './kept-en.ts';
 
 export const en = {
+  ...UNDO_JOB_EN,
   title: 'Jobs',
   showAll: 'Show all jobs',
   heading: ({ n }) => (n === 0 ? 'No jobs are running.' : `${plural(n, 'job is', 'jobs are')} running.`),
@@ -92,8 +94,6 @@ export const en = {
     `The job could not process ${plural(n, 'znode', 'znodes')}. See the list for details.`,
   'says.halfMoved':
     'The move is incomplete: some znodes are still at the old path. Check both the old and new paths.',
-  'says.undoLost': ({ n }) =>
-    `This undo is incomplete because its record is corrupt and is missing at least ${plural(n, 'step', 'steps')}. Restore the rest from the history, a backup, or an export.`,
   'says.undone': 'This job’s writes have been undone.',
   'says.undoing': 'Another job is undoing this job’s writes.',
   'says.partlyUndone': 'Only some of this job’s writes have been undone. See the undo job for details.',
@@ -249,8 +249,6 @@ export const en = {
   'rows.tickAll': 'Select all rows',
   'rows.only': 'Show only these',
   'rows.all': 'Show all',
-  'warn.unmasked': ({ n }) =>
-    `${plural(n, 'masked value', 'masked values')} would become visible to every viewer, because no mask covers the destination.`,
   'warn.wider': ({ n }) =>
     `This widens access: ${plural(n, 'znode will get', 'znodes will get')} a more permissive ACL.`,
   'warn.widerThanParent': ({ n }) =>

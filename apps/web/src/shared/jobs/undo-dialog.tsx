@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
-import type { UndoView } from '@vivarium/contract';
+import { undoWriteCount, undoWritesText } from '@vivarium/base';
 import { undoMutation, undoQuery } from '../api/undo.ts';
 import { useSubmit } from '../api/use-submit.ts';
 import { useGuardTexts } from '../guard/en.ts';
@@ -90,7 +90,7 @@ export function UndoDialog({ id, onClose }: UndoDialogProps) {
               </span>
             </p>
           )}
-          <WriteCount undo={data} />
+          <p>{undoWritesText(data, t)}</p>
           <ValueSteps id={id} undo={data} />
           <LossNotes by="undo" counters={data.counters} />
           <GuardFields draft={draft} />
@@ -115,7 +115,11 @@ export function UndoDialog({ id, onClose }: UndoDialogProps) {
         <Button
           variant="primary"
           disabled={
-            isPending || sent !== undefined || data === undefined || writesOf(data) === 0 || !draft.isReady
+            isPending ||
+            sent !== undefined ||
+            data === undefined ||
+            undoWriteCount(data) === 0 ||
+            !draft.isReady
           }
           onClick={() => void undo()}
         >
@@ -124,18 +128,4 @@ export function UndoDialog({ id, onClose }: UndoDialogProps) {
       </DialogActions>
     </Dialog>
   );
-}
-
-/** Counts the writes that will be sent. Only the listed steps have been compared with their znodes. */
-function writesOf({ writes, steps, isAtomic }: UndoView): number {
-  const skipped = steps.filter(({ isSkipped }) => isSkipped).length;
-  return isAtomic && skipped > 0 ? 0 : writes - skipped;
-}
-
-function WriteCount({ undo }: { readonly undo: UndoView }) {
-  const t = useUndoTexts();
-  const { writes, steps, isAtomic } = undo;
-  const n = writesOf(undo);
-  if (n === 0) return <p>{t('noWrites')}</p>;
-  return <p>{t(isAtomic ? 'transaction' : writes > steps.length ? 'writesAtMost' : 'writes', { n })}</p>;
 }

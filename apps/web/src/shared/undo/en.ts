@@ -1,30 +1,18 @@
+import { UNDO_EN } from '@vivarium/base';
 import type { Catalogue } from '../i18n/message.ts';
 import { formatInteger, plural } from '../i18n/plural.ts';
 import { createTexts } from '../i18n/texts.ts';
 
 export const en = {
+  ...UNDO_EN,
   title: 'Undo this change?',
-  writes: ({ n }) => `Undoing this requires ${plural(n, 'write', 'writes')}.`,
-  writesAtMost: ({ n }) =>
-    `Undoing this requires up to ${plural(n, 'write', 'writes')}. Znodes that have changed since will be skipped.`,
-  noWrites: 'Nothing can be undone because of later changes.',
-  'step.skipped': 'Changed since, will be skipped',
-  transaction: ({ n }) =>
-    `Undoing this requires ${plural(n, 'write', 'writes')} in one transaction. If any of these znodes has been modified since the original change, nothing will be undone.`,
-  more: ({ n }) => `Only the first ${formatInteger(n)} are listed.`,
   showMore: 'Show more',
   steps: 'Undo steps',
   'op.create': 'Create',
   'op.delete': 'Delete',
   'op.setACL': 'Set the ACL of',
   'op.setQuota': 'Set the quota of',
-  wider: ({ n }) =>
-    `This widens access: ${plural(n, 'znode will revert', 'znodes will revert')} to a more permissive ACL.`,
   'step.wider': 'wider ACL',
-  final: 'This undo is too large to be reversed.',
-  missingParents: 'Some znodes cannot be restored until you create their missing parents:',
-  restoredParents: 'The undo will also restore these parents, which no longer exist:',
-  lostParents: 'The undo will also create these missing parents without data. Check their ACLs afterward:',
   'loss.containers': ({ n }) =>
     `${plural(n, 'znode', 'znodes')} may be ${Number(n) === 1 ? 'a container because it has' : 'containers because they have'} ephemeral or sequential children.`,
   'loss.kinds':
@@ -33,19 +21,14 @@ export const en = {
     'Undo creates persistent znodes, which ZooKeeper does not delete when they become empty. With the tap (see Settings), container and TTL znodes keep their type.',
   'loss.counters.plan': ({ n, max }) =>
     `Sequence numbering will not be restored for ${plural(n, 'parent', 'parents')}. Vivarium raises a counter by at most ${formatInteger(max)}.`,
-  'loss.counters.undo': ({ n, max }) =>
-    `Undo will not restore sequence numbering for ${plural(n, 'parent', 'parents')}. Vivarium raises a counter by at most ${formatInteger(max)}.`,
   'loss.counters.result': ({ n, max }) =>
     `Sequence numbering was not restored for ${plural(n, 'parent', 'parents')}. Vivarium raises a counter by at most ${formatInteger(max)}.`,
-  'loss.counters.effect':
-    'New sequential znodes there will reuse old numbers, so they will sort first or fail with NodeExists. Before the application writes there, check that it can tolerate reused numbers.',
   'values.reading': 'Loading values…',
   'values.before': 'Before',
   'values.after': 'After',
   'values.written': 'After the change',
   'values.undone': 'After the undo',
   'values.notKept': 'This change has no undo record, so its values were not stored.',
-  'values.noAfter': 'The value written by this change was not stored.',
   'values.null': 'This version has no data (null).',
   'values.empty': 'This version has empty data (0 bytes).',
   'values.deletedEmpty': 'The deleted znode had no value.',

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { joinBlind } from '../../../src/shared/four-letter/join-blind.ts';
+import { joinBlind } from '../src/messages/four-letter.ts';
 
 const refused = (member: number, word: string) => ({
   member,

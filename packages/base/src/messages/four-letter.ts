@@ -1,5 +1,13 @@
 import type { BlindSpot } from '@vivarium/contract';
 import { englishReason, type Reason } from '@vivarium/timeline';
+import type { Catalogue, Fill } from '../message.ts';
+
+/** The messages about unanswered four-letter commands, for pages and commands. */
+export const FOUR_LETTER_EN = {
+  refused: ({ member, word }) => `Blocked on ${member}: ${word}.`,
+  silent: ({ member, word, cause }) => `${member} did not respond to ${word}: ${cause}`,
+  unasked: ({ member, word, cause }) => `Vivarium did not send ${word} to ${member}: ${cause}`,
+} satisfies Catalogue;
 
 /** Four-letter commands that went unanswered by the same set of members. They are shown in one sentence. */
 export interface JoinedBlind {
@@ -34,4 +42,16 @@ export function joinBlind(blind: readonly BlindSpot[]): JoinedBlind[] {
     else joined.set(key, { ...existing, words: [...existing.words, word] });
   }
   return [...joined.values()];
+}
+
+/** Says which members left which commands unanswered, and why. */
+export function blindText(
+  { reason: { code }, isBlocked }: JoinedBlind,
+  facts: { readonly member: string; readonly word: string; readonly cause: string },
+  t: (key: keyof typeof FOUR_LETTER_EN, fill: Fill) => string,
+): string {
+  if (isBlocked) return t('refused', facts);
+  // These two limit an answer that the member gave.
+  if (code === 'watchesIncomplete' || code === 'membersUnknown') return facts.cause;
+  return t(code === 'memberNotPolled' ? 'unasked' : 'silent', facts);
 }
