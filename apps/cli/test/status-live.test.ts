@@ -110,7 +110,7 @@ it('--watch and --safe-to-stop name srvr if the server does not allow it', SLOW,
   const server = createServer((socket) => {
     socket.on('error', () => undefined);
     socket.once('data', (word) =>
-      socket.end(`${word.subarray(0, 4)} is not executed because it is not in the whitelist.\n`),
+      socket.end(`${String(word).slice(0, 4)} is not executed because it is not in the whitelist.\n`),
     );
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
