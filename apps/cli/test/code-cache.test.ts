@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 
-const isUnix = process.platform !== 'win32';
+const isUnix = process.getuid !== undefined;
 
 /** Installs the launcher with a bundle whose command prints a word, and exits with the code in its second argument. */
 function install() {

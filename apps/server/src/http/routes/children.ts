@@ -27,7 +27,7 @@ const childrenReading = (deps: ChildrenReadingDeps) =>
     'GET /api/children/listing': async ({ query }) => {
       const view = await listingOf(deps, query);
       if (query.withRows === undefined || view.state !== 'ready') return view;
-      return { ...view, firstRows: await deps.listings.get(view.id).rows({ listing: view.id }) };
+      return { ...view, firstRows: await deps.listings.get(view.id).rows({}) };
     },
     'GET /api/children/rows': ({ query }) => {
       const listing = deps.listings.get(query.listing);
