@@ -11,7 +11,7 @@ const { existsSync } = require('node:fs');
 const { join } = require('node:path');
 const { pathToFileURL } = require('node:url');
 
-// These commands run for long, and calls between ES modules are the fastest. For the others, the start matters more.
+// These commands keep running, and calls between ES modules are the fastest. For the others, the start matters more.
 const SERVERS = ['up', 'serve', 'demo', 'open', 'server'];
 const [command = ''] = process.argv.slice(2);
 const isServer = SERVERS.includes(command);
@@ -21,7 +21,7 @@ const isPlainStatus =
 const dist = join(__dirname, '..', 'dist');
 const entry = join(dist, 'packed', isServer ? 'main.js' : `${isPlainStatus ? 'status' : 'short'}-main.cjs`);
 
-// The default place of a cache is shared with other users, so keep them beside the code. Nothing is kept if that
+// The default place of a cache is shared with other users, so keep it beside the code. Nothing is kept if that
 // directory is read-only.
 async function load() {
   if (!isServer)

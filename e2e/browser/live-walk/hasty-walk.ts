@@ -176,6 +176,7 @@ export class HastyWalk {
     await this.#user.press(middle);
     await expect(editor(page)).toBeVisible();
     if (this.#user.chance(0.5)) await page.mouse.wheel(0, -200 * 24);
+    else await Promise.all(Array.from({ length: 60 }, () => page.keyboard.press('ArrowDown')));
     await page.mouse.move(0, 0);
     const height = () => tree.evaluate(({ scrollHeight }) => scrollHeight);
     const heightBefore = await height();

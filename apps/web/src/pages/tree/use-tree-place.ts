@@ -24,7 +24,7 @@ function lastPlace(cursor: string): Place | null {
  * entry, and so does a return from another page. Any other link has no place yet, so the tree reveals its znode.
  */
 export function useTreePlace(cursor: string): PlaceStore {
-  const entry = useLocation({ select: ({ state }) => state.__TSR_key });
+  const { __TSR_key: entry, __TSR_index: index } = useLocation({ select: ({ state }) => state });
   const [visit, setVisit] = useState(() => {
     return { entry, cursor, version: 0, place: placeOfEntry(entry, cursor) ?? lastPlace(cursor) };
   });
@@ -37,8 +37,12 @@ export function useTreePlace(cursor: string): PlaceStore {
   return {
     get: () => visit.place,
     set(place) {
-      const others = storedPlaces().filter((each) => each.entry !== entry || each.cursor !== cursor);
-      treeLocation.set('treePlaces', [...others, { ...place, entry, cursor }].slice(-RETAINED_ENTRIES_MAX));
+      // An arrow key replaces the entry. The router then gives it a new key, and the old one never returns.
+      const others = storedPlaces().filter((each) =>
+        each.entry === entry ? each.cursor !== cursor : each.index !== index,
+      );
+      const own = { ...place, entry, index, cursor };
+      treeLocation.set('treePlaces', [...others, own].slice(-RETAINED_ENTRIES_MAX));
     },
     version: visit.version,
     slot: `${entry} ${cursor}`,

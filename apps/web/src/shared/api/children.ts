@@ -20,7 +20,8 @@ export const listingQuery = (path: string, count: number, evenMany = false) =>
       get('/api/children/listing', {
         path,
         evenMany: evenMany ? 'true' : null,
-        ...(count <= LISTING_PAGE && { few: 'true', withRows: 'true' }),
+        few: count <= LISTING_PAGE ? 'true' : null,
+        withRows: count <= LISTING_PAGE ? 'true' : null,
       }).then((result) => storeFirstRows(client, result)),
     // Long enough for the table to take over a listing that a click in the tree has asked for.
     gcTime: 250,

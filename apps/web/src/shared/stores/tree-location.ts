@@ -8,12 +8,19 @@ export interface Place {
   readonly keys: readonly string[];
 }
 
+interface TreePlace extends Place {
+  /** The key of a history entry, and its position in the history. */
+  readonly entry: string | undefined;
+  readonly index: number;
+  readonly cursor: string;
+}
+
 /** The parts of the user's place in Tree that are not in the URL. */
 interface TreeLocation {
   /** The expanded znodes. */
   readonly open: readonly string[];
   /** The rows in view in the tree, for each recent history entry and its open znode, oldest first. */
-  readonly treePlaces: readonly (Place & { readonly entry: string | undefined; readonly cursor: string })[];
+  readonly treePlaces: readonly TreePlace[];
   /** The rows in view in each recently scrolled table, oldest first. */
   readonly tablePlaces: readonly (readonly [table: string, place: Place])[];
   readonly address: TreeSearch;
