@@ -203,7 +203,8 @@ export class RecipeRegistry {
       return read;
     };
     const limit = isAll ? {} : { nodesMax: RECIPE_SEARCH_NODES_MAX };
-    const { recipes, ...search } = (await searchRecipes({ ...bulk, children }, { root, ...limit })).found;
+    const options = { root, skipsLeaves: true, ...limit };
+    const { recipes, ...search } = (await searchRecipes({ ...bulk, children }, options)).found;
     const lines = recipes.filter(({ kind }) => kind === 'lock' || kind === 'election');
     const views = await inParallel(lines, LOCKS_IN_FLIGHT, async (found) => {
       // A tracked recipe knows when its holder took over. Tracking all others would displace those histories.

@@ -4,7 +4,7 @@ import type { FoundRecipe, FoundRecipes } from '@vivarium/contract';
 import { isWithin, joinPath, parentOf } from '@vivarium/jute';
 import { CANARY_PATH } from '@vivarium/observe';
 import { isSession } from '../../tree/node-kind.ts';
-import type { TreeReader } from '../../tree/tree-reader.ts';
+import { namesOf, type TreeReader } from '../../tree/tree-reader.ts';
 import { collectFromTree, type Visit } from '../../tree/walk.ts';
 import { isIdleLine } from './claims-path.ts';
 import { examineRecipe } from './recipe-reader.ts';
@@ -24,6 +24,8 @@ const NOT_SEARCHED = new Set(['/zookeeper', parentOf(CANARY_PATH)]);
 interface SearchOptions {
   /** Default: `/`. Any other root is searched in its whole width. */
   readonly root?: string;
+  /** Leaves out the znodes without children. Lists of names can share a request, so most of a tree then costs little. */
+  readonly skipsLeaves?: boolean;
   /** Limits the search, also in depth and width. Default: the whole tree. */
   readonly nodesMax?: number;
   /** Returns the recipe found at `path` earlier. A lock, election or queue cannot be recognised while it is empty. */
@@ -41,7 +43,13 @@ export interface RecipeSearchResult {
 /** Searches the tree for recipes, breadth-first. Those near the root are found even if the search stops early. */
 export async function searchRecipes(
   tree: TreeReader,
-  { root = '/', nodesMax, recognisedAt, largeBytes = Number.POSITIVE_INFINITY }: SearchOptions = {},
+  {
+    root = '/',
+    skipsLeaves,
+    nodesMax,
+    recognisedAt,
+    largeBytes = Number.POSITIVE_INFINITY,
+  }: SearchOptions = {},
 ): Promise<RecipeSearchResult> {
   const isAll = nodesMax === undefined;
   const large: RecipeSearchResult['large'] = [];
@@ -50,6 +58,8 @@ export async function searchRecipes(
   const visit: Visit<FoundRecipe | null> = async (path) => {
     // A tree in memory answers at once, and would block the event loop.
     if (++started % IN_FLIGHT === 0) await nextTurn();
+    const listed = skipsLeaves ? await namesOf(tree, path) : null;
+    if (Array.isArray(listed) && listed.length === 0) return null;
     const examined = await examineRecipe(tree, path);
     if (examined === null) return null;
     const { names, stat } = examined;
