@@ -1,7 +1,9 @@
+import { isWindows } from '@vivarium/platform';
+
 const PLAIN_WORD = /^[\w@%+=:,./-]+$/;
 
 function quoted(word: string): string {
-  if (process.platform === 'win32') return /^[\w:./\\-]+$/.test(word) ? word : `"${word}"`;
+  if (isWindows()) return /^[\w:./\\-]+$/.test(word) ? word : `"${word}"`;
   return PLAIN_WORD.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`;
 }
 

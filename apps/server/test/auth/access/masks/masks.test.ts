@@ -250,7 +250,12 @@ describe('a marker in masked znodes', () => {
     const sweep = new Sweep(team, tree, 'admin', moments);
     const routes = [...hasField('reveal'), ...ALL_ROUTES.filter(([key]) => key === 'GET /api/audit')];
     for (const [key, route] of routes) await sweep.route(key, route);
-    expect(markedRoutes(sweep)).toEqual(['GET /api/audit', 'GET /api/history', 'GET /api/tree/node']);
+    expect(markedRoutes(sweep)).toEqual([
+      'GET /api/audit',
+      'GET /api/changes',
+      'GET /api/history',
+      'GET /api/tree/node',
+    ]);
     const values = `/api/undo/values?id=${saved.json<{ undo: { id: string } }>().undo.id}&path=${SECRET}`;
     expect((await admin.get(values)).json()).toEqual({
       data: { change: 'data', withheld: 'masked' },
