@@ -11,11 +11,18 @@ import type { ChainLink } from './chain-check.ts';
 import { ChainEndFile } from './chain-end.ts';
 import { KnownLabels } from './known-labels.ts';
 import { chainEnd } from './newest-record.ts';
+import {
+  batchOf,
+  numbersTakenBy,
+  outcomeRecordsOf,
+  type RecordFields,
+  type WriteBatch,
+} from './write-batch.ts';
 
 export { firstBrokenLine } from './chain-check.ts';
 
 /** Version of new records. Records of the first version have no version field. */
-export const AUDIT_VERSION = 2;
+export const AUDIT_VERSION = 3;
 /** Delay before the newest record is noted in `ChainEndFile`, ms. No write waits for that. */
 const NOTE_END_MS = 1_000;
 
@@ -32,7 +39,7 @@ export interface WriteIntent {
 }
 
 /** Author and reason of an action. */
-interface Origin {
+export interface Origin {
   readonly who: string;
   readonly from: string;
   /** The ensemble's label at that time, for display. */
@@ -171,6 +178,7 @@ export class AuditLog {
   begin(intents: readonly WriteIntent[], origin: Origin): Promise<number> {
     const { who, from, connection, reason, ticket, job, undoes } = origin;
     const ensemble = this.ensemble ?? origin.ensemble;
+    const isBatch = job !== undefined && intents.length > 1;
     // Naming the fields is several times faster than spreading them, which a bulk write notices.
     return this.#writer.append(
       intents.map(({ op, path, expectsVersion, oldSha256, newSha256 }) => ({
@@ -189,6 +197,9 @@ export class AuditLog {
         undoes,
         ensemble,
       })),
+      isBatch
+        ? batchOf(intents, { who, from, connection, reason, ticket, job, undoes, ensemble })
+        : undefined,
     );
   }
 
@@ -318,6 +329,7 @@ class AuditWriter {
    * Records the outcomes of actions: `ok` or an error code. If a crash loses these records, the outcomes are unknown.
    */
   end(outcomes: readonly AuditOutcome[]): Promise<void> {
+    const records = outcomeRecordsOf(outcomes, (seq) => this.#begun.get(seq)?.job !== undefined);
     for (const [of, outcome, path] of outcomes) {
       const begun = this.#begun.get(of);
       const action = begun?.kind === 'write' && path !== undefined ? { ...begun, path } : begun;
@@ -327,9 +339,7 @@ class AuditWriter {
       if (action !== undefined && outcome === 'ok') for (const listener of this.#listeners) listener(action);
     }
     return this.#queue.run(async () => {
-      const lines = this.#chain(
-        outcomes.map(([of, outcome, path]) => ({ kind: 'outcome', of, outcome, path })),
-      );
+      const lines = this.#chain(records);
       await this.#file?.note(lines.text);
       this.#move(lines);
     });
@@ -372,12 +382,12 @@ class AuditWriter {
     await this.#endFile.settled();
   }
 
-  append(entries: readonly AuditedAction[]): Promise<number> {
+  append(entries: readonly AuditedAction[], batch?: WriteBatch): Promise<number> {
     return this.#queue.run(async () => {
       const file = await this.#ready();
       const first = this.#seq + 1;
-      const lines = this.#chain(entries);
-      await file.append(lines.text);
+      const lines = this.#chain(batch === undefined ? entries : [batch.seal]);
+      await file.append((batch?.lines ?? '') + lines.text);
       this.#move(lines);
       this.#end = { seq: lines.seq, hash: lines.hash };
       this.#isFirst = false;
@@ -413,17 +423,17 @@ class AuditWriter {
     return this.#file;
   }
 
-  #chain(entries: readonly { readonly kind: string }[]): ChainLink & { readonly text: string } {
+  #chain(entries: readonly RecordFields[]): ChainLink & { readonly text: string } {
     const at = new Date(this.#wallMs()).toISOString();
     let seq = this.#seq;
     let hash = this.#last;
     let text = '';
     for (const fields of entries) {
       const isFirst = this.#isFirst && seq === this.#seq && fields.kind !== 'outcome';
-      seq += 1;
       // Joining text serializes each record once, for both its hash and its line.
-      const head = `"v":${AUDIT_VERSION},"seq":${seq},"at":"${at}"${isFirst ? ',"opens":true' : ''}`;
+      const head = `"v":${AUDIT_VERSION},"seq":${seq + 1},"at":"${at}"${isFirst ? ',"opens":true' : ''}`;
       const body = `{${head},${JSON.stringify(fields).slice(1, -1)},"prev":"${hash}"}`;
+      seq += numbersTakenBy(fields);
       hash = sha256(body);
       text += `${body.slice(0, -1)},"hash":"${hash}"}\n`;
     }

@@ -30,7 +30,7 @@ export interface FollowUps {
  * outcome, and an approval. Text from users cannot match, because its quotes are escaped.
  */
 const MARKS =
-  /"seq":(\d+),"at":"[^"]*","opens":true|"kind":"outcome","of":(\d+),"outcome":("(?:[^"\\]|\\.)*")(?:,"path":("(?:[^"\\]|\\.)*"))?|"op":"(approve|goAlone)"/g;
+  /"seq":(\d+),"at":"[^"]*","opens":true|"kind":"outcome","of":(\d+),"outcome":("(?:[^"\\]|\\.)*")(?:,"path":("(?:[^"\\]|\\.)*"))?(?:,"count":(\d+))?|"op":"(approve|goAlone)"/g;
 
 /**
  * Finds the outcomes and approvals of audited actions. An outcome is a separate line of the audit log, usually a few lines after the
@@ -69,14 +69,14 @@ async function follow(
     for await (const { bytes } of readOn(files[file] as string, file === position.file ? position.from : 0)) {
       const text = bytes.toString('utf8');
       for (const match of text.matchAll(MARKS)) {
-        const [, opening, of, outcome = '', path = 'null', approval] = match;
+        const [, opening, of, outcome = '', path = 'null', count = 1, approval] = match;
         const line = approval === undefined ? null : parseObject(lineAt(text, match.index));
         if (typeof line?.job === 'string')
           for (const [seq, job] of wanted)
             if (job === line.job && seq < Number(line.seq)) approvals.set(seq, String(line.at));
         if (opening !== undefined && Number(opening) > position.seq) return Number(opening);
-        if (wanted.delete(Number(of)))
-          outcomes.set(Number(of), { outcome: JSON.parse(outcome), path: JSON.parse(path) });
+        for (let seq = Number(of); seq < Number(of) + Number(count); seq += 1)
+          if (wanted.delete(seq)) outcomes.set(seq, { outcome: JSON.parse(outcome), path: JSON.parse(path) });
       }
       if (!wanted.has(position.seq)) return position.seq;
     }

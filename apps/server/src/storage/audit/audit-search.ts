@@ -1,5 +1,5 @@
 import { basename } from 'node:path';
-import { type JsonObject, parseObject } from '@vivarium/base';
+import type { JsonObject } from '@vivarium/base';
 import {
   AUDIT_PAGE,
   type AuditCheck,
@@ -9,13 +9,14 @@ import {
 } from '@vivarium/contract';
 import { isWithin } from '@vivarium/jute';
 import { reportProblem } from '../files/data-file.ts';
-import { readBack, readOn } from '../files/whole-lines.ts';
+import { readOn } from '../files/whole-lines.ts';
 import { actionFilter, isNoAction } from './action-filter.ts';
 import { auditFiles, monthOf } from './audit-files.ts';
 import { UNKNOWN_COUNTER } from './audit-log.ts';
 import { type FollowUps, findOutcomes, type LogPosition } from './audit-outcomes.ts';
 import { startOf } from './audit-position.ts';
 import { ChainCheck, type ChainLink } from './chain-check.ts';
+import { entriesBack, headOf, recordsIn } from './write-batch.ts';
 
 /** Limit on the bytes of the audit log that a query with `partial=true` reads. Reading this much takes about 0.1 s. */
 const PART_BYTES = 33_554_432;
@@ -57,18 +58,19 @@ export async function searchAudit(
   let left = partBytes;
   for (let file = start.file; file >= 0 && !isOver(base, files, file, query.from); file -= 1) {
     const end = file === start.file ? start.end : undefined;
-    for await (const { from, bytes } of readBack(files[file] as string, end)) {
-      const lines = bytes.toString('utf8').split('\n').reverse();
-      for (const text of lines) {
+    for await (const { from, bytes, entries } of entriesBack(files[file] as string, end)) {
+      for (const text of entries) {
         if (!marks.every((anyOf) => anyOf.some((mark) => text.includes(mark)))) continue;
-        const line = isNoAction(query, text) ? null : parseObject(text);
-        if (line === null || line.kind === 'outcome' || typeof line.seq !== 'number') continue;
-        if (line.seq < before && fits(line) && isListed(line)) hits.push({ seq: line.seq, file, from, line });
-        if (hits.length > AUDIT_PAGE) return pageTo(hits[AUDIT_PAGE - 1]?.line);
+        for (const line of isNoAction(query, text) ? [] : recordsIn(text)) {
+          const { kind, seq } = line;
+          if (kind === 'outcome' || typeof seq !== 'number') continue;
+          if (seq < before && fits(line) && isListed(line)) hits.push({ seq, file, from, line });
+          if (hits.length > AUDIT_PAGE) return pageTo(hits[AUDIT_PAGE - 1]?.line);
+        }
       }
-      left -= bytes.length;
-      const oldest = left > 0 ? undefined : oldestIn(lines);
-      if (oldest !== undefined) return pageTo(oldest);
+      left -= bytes;
+      const oldest = left > 0 ? undefined : oldestIn(entries);
+      if (oldest !== undefined && Number(oldest.seq) < before) return pageTo(oldest);
     }
   }
   return pageTo();
@@ -119,9 +121,9 @@ function isOver(base: string, files: readonly string[], file: number, from: stri
   return month !== null && !Number.isNaN(fromMs) && new Date(fromMs).toISOString().slice(0, 7) > month;
 }
 
-function oldestIn(lines: readonly string[]): Line | undefined {
-  for (const text of lines.toReversed()) {
-    const line = parseObject(text);
+function oldestIn(entries: readonly string[]): Line | undefined {
+  for (const text of entries.toReversed()) {
+    const line = headOf(text);
     if (typeof line?.seq === 'number') return line;
   }
   return undefined;

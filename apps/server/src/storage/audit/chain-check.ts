@@ -1,5 +1,6 @@
 import { hash } from 'node:crypto';
 import { parseObject } from '@vivarium/base';
+import { SEAL_MARK, WRITE_START } from './write-batch.ts';
 
 /** Value of `prev` in the first record of the hash chain. */
 export const FIRST_HASH = '0'.repeat(64);
@@ -8,6 +9,7 @@ export const FIRST_HASH = '0'.repeat(64);
 const END_BYTES = 149;
 /** Length of the suffix `,"hash":"…"}`. The hash is computed with this suffix replaced by `}`. */
 const HASH_BYTES = 75;
+const SEAL_BYTES = Buffer.from(SEAL_MARK);
 const BRACE = 0x7d;
 const NEWLINE = 0x0a;
 
@@ -16,6 +18,9 @@ export interface ChainLink {
   readonly hash: string;
   /** Format version; missing in version 1. */
   readonly v?: unknown;
+  /** Set in the seal of a batch of writes. */
+  readonly writes?: unknown;
+  readonly writesSha256?: unknown;
 }
 
 /** Parses a line for its sequence number and hash; null if the line is not an audit record. */
@@ -36,6 +41,8 @@ export class ChainCheck {
   lastHash = FIRST_HASH;
   /** Number of the first unparsable line after the last parsed record; null if there is no such line. */
   #tornLine: number | null = null;
+  /** The lines of writes that are waiting for their seal. */
+  #unsealed: string[] = [];
   /** Hash of a record that the log must contain; null once that record was seen. */
   awaited: string | null;
 
@@ -56,16 +63,30 @@ export class ChainCheck {
   add(line: string): void {
     if (line === '') return;
     this.lines += 1;
+    if (line.startsWith(WRITE_START)) {
+      this.#unsealed.push(`${line}\n`);
+      return;
+    }
     const record = parseChainLink(line) as (ChainLink & { readonly prev?: string }) | null;
     if (record === null) {
       this.torn += 1;
       this.#tornLine ??= this.lines;
       return;
     }
+    this.#checkSeal(record);
     const { hash: own, ...body } = record;
     if (body.prev !== this.lastHash) this.firstBrokenLine ??= this.#tornLine ?? this.lines;
     if (hash('sha256', JSON.stringify(body)) !== own) this.firstBrokenLine ??= this.lines;
     this.#advance(own);
+  }
+
+  /** Checks the writes that a record seals. Any others before it were cut off from their seal by a crash. */
+  #checkSeal({ writes, writesSha256 }: ChainLink): void {
+    const sealed = typeof writes === 'number' ? this.#unsealed.splice(-writes) : null;
+    this.torn += this.#unsealed.length;
+    this.#unsealed = [];
+    if (sealed !== null && hash('sha256', sealed.join('')) !== writesSha256)
+      this.firstBrokenLine ??= this.lines - sealed.length;
   }
 
   #advance(own: string): void {
@@ -76,6 +97,7 @@ export class ChainCheck {
 
   /** Fast path: verifies a record's hashes without parsing its JSON. On false, fall back to `add`. */
   #follows(line: Buffer): boolean {
+    if (this.#unsealed.length > 0 || line.includes(SEAL_BYTES)) return false;
     const end = line.toString('latin1', line.length - END_BYTES);
     if (!end.startsWith(`,"prev":"${this.lastHash}","hash":"`)) return false;
     const own = end.slice(-66, -2);

@@ -1,7 +1,7 @@
-import { type JsonObject, parseObject } from '@vivarium/base';
+import type { JsonObject } from '@vivarium/base';
 import type { JobView, WritingJob } from '@vivarium/contract';
 import { auditFiles } from '../../storage/audit/audit-files.ts';
-import { readBack } from '../../storage/files/whole-lines.ts';
+import { entriesBack, headOf, recordsIn } from '../../storage/audit/write-batch.ts';
 import { RESULT_NAMES, type StepOp } from './job-counts.ts';
 
 const STEP_OF: Readonly<Record<string, StepOp>> = {
@@ -48,14 +48,13 @@ export async function recounted(job: JobView, auditPath: string): Promise<JobVie
 async function* recordsOf({ id, startedAtMs }: JobView, auditPath: string): AsyncGenerator<JsonObject> {
   const mark = `"job":"${id}"`;
   for (const file of (await auditFiles(auditPath)).toReversed()) {
-    for await (const { bytes } of readBack(file)) {
-      const lines = bytes.toString('utf8').split('\n');
-      for (const text of lines.toReversed()) {
-        const record = text.includes(mark) || /"outcome":"(?!ok")/.test(text) ? parseObject(text) : null;
-        if (record?.kind === 'job') return;
-        if (record !== null) yield record;
+    for await (const { entries } of entriesBack(file)) {
+      for (const text of entries) {
+        const records = text.includes(mark) || /"outcome":"(?!ok")/.test(text) ? recordsIn(text) : [];
+        if (records[0]?.kind === 'job') return;
+        yield* records;
       }
-      if (Date.parse(String(parseObject(lines[0] ?? '')?.at)) < Math.floor(startedAtMs)) return;
+      if (Date.parse(String(headOf(entries.at(-1) ?? '')?.at)) < Math.floor(startedAtMs)) return;
     }
   }
 }

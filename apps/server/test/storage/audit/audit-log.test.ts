@@ -57,7 +57,7 @@ describe('audit log', () => {
     await log.begin([entry('/a\nforged line')], about);
     const text = await readFile(december, 'utf8');
     expect(text.trimEnd().split('\n').length).toBe(1);
-    expect(JSON.parse(text)).toMatchObject({ v: 2, seq: 1, path: '/a\nforged line' });
+    expect(JSON.parse(text)).toMatchObject({ v: 3, seq: 1, path: '/a\nforged line' });
     expect((await stat(december)).mode & 0o777).toBe(0o600);
     await log.close();
   });
@@ -123,7 +123,7 @@ describe('monthly files of the audit log', () => {
     await writeFile(path, released.text);
     expect(await write(DECEMBER, '/new')).toEqual([3]);
     expect(await readFile(path, 'utf8')).toBe(released.text);
-    expect(JSON.parse(await readFile(december, 'utf8'))).toMatchObject({ v: 2, prev: released.last });
+    expect(JSON.parse(await readFile(december, 'utf8'))).toMatchObject({ v: 3, prev: released.last });
     expect(await checkAudit(path)).toMatchObject({ lines: 3, torn: 0, firstBrokenLine: null });
   });
 

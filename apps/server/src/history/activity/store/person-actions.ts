@@ -1,11 +1,11 @@
-import { type JsonObject, parseObject } from '@vivarium/base';
+import type { JsonObject } from '@vivarium/base';
 import type { GuardOp } from '@vivarium/contract';
 import { CANARY_PATH } from '@vivarium/observe';
 import { MISSING, nullIf } from '@vivarium/platform';
 import { DAY_MS } from '@vivarium/timeline';
 import { auditFiles } from '../../../storage/audit/audit-files.ts';
 import type { AuditLog } from '../../../storage/audit/audit-log.ts';
-import { readBack } from '../../../storage/files/whole-lines.ts';
+import { entriesBack, recordsIn } from '../../../storage/audit/write-batch.ts';
 
 /** Maximum number of actions kept in memory. The writes of jobs have a limit of their own, so they push out nothing else. */
 const RETAINED_MAX = 20_000;
@@ -101,10 +101,8 @@ export class PersonActions {
     let newest = this.#lastSeq;
     const counts = { jobWrites: 0, others: 0 };
     search: for (const file of (await auditFiles(this.#audit.path)).toReversed()) {
-      for await (const { bytes } of readBack(file)) {
-        for (const text of bytes.toString('utf8').split('\n').reverse()) {
-          const line = parsed(text);
-          if (line === null) continue;
+      for await (const { entries } of entriesBack(file)) {
+        for (const line of entries.values().flatMap(recordsIn).filter(isLine)) {
           if (line.seq <= this.#lastSeq || Date.parse(line.at) < oldestMs) break search;
           newest = Math.max(newest, line.seq);
           if (line.kind === 'outcome' && typeof line.path === 'string') made.set(line.of, line.path);
@@ -155,10 +153,8 @@ function dateAtApproval(actions: PersonAction[], { job, seq, atMs }: PersonActio
 
 type Line = JsonObject & { readonly seq: number; readonly at: string };
 
-function parsed(text: string): Line | null {
-  if (text === '') return null;
-  const line = parseObject(text);
-  return typeof line?.seq === 'number' && typeof line.at === 'string' ? (line as Line) : null;
+function isLine(record: JsonObject): record is Line {
+  return typeof record.seq === 'number' && typeof record.at === 'string';
 }
 
 function actionOf(line: Line): PersonAction {

@@ -1,0 +1,118 @@
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { AuditQuery, AuditRecord } from '@vivarium/contract';
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { AuditLog, firstBrokenLine, type WriteIntent } from '../../../src/storage/audit/audit-log.ts';
+import { checkAudit, searchAudit } from '../../../src/storage/audit/audit-search.ts';
+
+const NOW = Date.parse('2026-12-01T00:00:00Z');
+const ORIGIN = { who: 'ana', from: '10.0.0.1', connection: 'test', reason: '"kind":"batch"', job: 'j1' };
+
+let dir: string;
+let base: string;
+let file: string;
+
+beforeEach(async () => {
+  dir = await mkdtemp(join(tmpdir(), 'vivarium-audit-'));
+  base = join(dir, 'audit.jsonl');
+  file = join(dir, 'audit-2026-12.jsonl');
+});
+afterEach(() => rm(dir, { recursive: true }));
+
+const intentOf = (path: string): WriteIntent => ({
+  op: 'setData',
+  path,
+  expectsVersion: 4,
+  oldSha256: 'a'.repeat(64),
+  newSha256: 'b'.repeat(64),
+});
+
+/** Records batches in one run of the server. Every 50th write fails. Returns what a search must find, oldest first. */
+async function record(...sizes: number[]): Promise<Partial<AuditRecord>[]> {
+  const log = await AuditLog.open(base, () => NOW);
+  const expected: Partial<AuditRecord>[] = [];
+  for (const size of sizes) {
+    const intents = Array.from({ length: size }, (_, at) => intentOf(`/配置 "${expected.length + at}"`));
+    const first = await log.begin(intents, ORIGIN);
+    const outcomeOf = (at: number): string => (at % 50 === 49 ? 'BADVERSION' : 'ok');
+    await log.end(intents.map((_, at) => [first + at, outcomeOf(at)]));
+    for (const [at, intent] of intents.entries())
+      expected.push({ ...intent, ...ORIGIN, kind: 'write', seq: first + at, outcome: outcomeOf(at) });
+  }
+  await log.close();
+  return expected;
+}
+
+async function allRecords(query: AuditQuery = {}, partBytes?: number): Promise<AuditRecord[]> {
+  const records: AuditRecord[] = [];
+  let before: string | undefined;
+  do {
+    const page = await searchAudit(base, { ...query, before }, () => false, partBytes);
+    records.push(...page.records);
+    before = page.next;
+  } while (before !== undefined);
+  return records.reverse();
+}
+
+const linesOfLog = async (): Promise<string[]> => (await readFile(file, 'utf8')).trimEnd().split('\n');
+const replaceLog = (lines: readonly string[]): Promise<void> => writeFile(file, `${lines.join('\n')}\n`);
+
+it('finds each write of a batch once, with its author and outcome, across pages and chunks', async () => {
+  const expected = await record(1, 2, 256, 64, 256, 256, 256, 256, 256, 256, 1, 255, 256, 256, 3);
+  expect(await allRecords()).toMatchObject(expected);
+  for (const write of [expected[0], expected[1_500], expected.at(-1)])
+    expect(await allRecords({ who: 'ana', op: 'setData', path: write?.path ?? '' }, 1)).toMatchObject([
+      write,
+    ]);
+  expect(await checkAudit(base)).toMatchObject({ firstBrokenLine: null, torn: 0 });
+});
+
+it('continues the numbers after a batch whose outcomes a crash has lost', async () => {
+  await record(5);
+  await replaceLog((await linesOfLog()).slice(0, -1));
+  await rm(join(dir, 'chain-end.json'));
+  expect((await record(2)).map(({ seq }) => seq)).toEqual([6, 7]);
+  const outcomes = (await allRecords()).map(({ outcome }) => outcome);
+  expect(outcomes).toEqual([null, null, null, null, null, 'ok', 'ok']);
+});
+
+it('ignores a batch that a crash has cut off at any line, and keeps the chain intact', async () => {
+  const kept = await record(2);
+  const whole = await linesOfLog();
+  await record(3);
+  const batch = (await linesOfLog()).slice(whole.length, -1);
+  for (const [count, last] of batch.entries()) {
+    await writeFile(file, [...whole, ...batch.slice(0, count), last.slice(0, 90)].join('\n'));
+    await rm(join(dir, 'chain-end.json'));
+    const later = await record(2);
+    expect(await checkAudit(base)).toMatchObject({ firstBrokenLine: null, torn: count + 1 });
+    expect(await allRecords()).toMatchObject([...kept, ...later]);
+  }
+});
+
+it('detects each changed, removed, repeated or swapped line of a batch', async () => {
+  await record(1, 3, 1);
+  const lines = await linesOfLog();
+  const edits = [2, 3, 4, 5].flatMap((at) => {
+    const line = lines[at] ?? '';
+    return [
+      lines.with(at, line.replace('"j1"', '"j2"')),
+      lines.with(at, line.slice(1)),
+      lines.toSpliced(at, 1),
+      lines.toSpliced(at + 1, 0, line.replace('配置', 'x')),
+      lines.toSpliced(at, 2, lines[at + 1] ?? '', line),
+    ];
+  });
+  for (const edited of [...edits, lines.toSpliced(2, 3)]) {
+    await replaceLog(edited);
+    expect((await checkAudit(base)).firstBrokenLine).not.toBeNull();
+    expect(firstBrokenLine(edited.join('\n'))).not.toBeNull();
+  }
+});
+
+it('loses only the damaged write of a batch', async () => {
+  const expected = await record(4);
+  await replaceLog((await linesOfLog()).with(2, '\0\0\0'));
+  expect(await allRecords()).toMatchObject(expected.toSpliced(2, 1));
+});
