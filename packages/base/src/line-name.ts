@@ -35,6 +35,9 @@ const BEFORE_SIGN = /(^|[-_])$/;
  * such as a timestamp, does not count as one.
  */
 export function lineName(name: string): LineName | null {
+  // A number has at least nine digits, so this rules out most names without a search.
+  const ninthLast = name.charCodeAt(name.length - 9);
+  if (!(ninthLast >= 0x30 && ninthLast <= 0x39)) return null;
   const digits = /\d+$/.exec(name)?.[0] ?? '';
   const before = name.slice(0, name.length - digits.length);
   const hasSign = before.endsWith('-') && BEFORE_SIGN.test(before.slice(0, -1));

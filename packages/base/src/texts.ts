@@ -35,7 +35,8 @@ let wholeFormat: Intl.NumberFormat | undefined;
 /** Formats a rounded number: "1,503". */
 export function count(n: number): string {
   // Creating the first formatter takes as long as a frame.
-  if (Number.isSafeInteger(n)) return String(n).replace(/\B(?=(?:\d{3})+$)/g, ',');
+  if (Number.isSafeInteger(n))
+    return Math.abs(n) < 1_000 ? String(n) : String(n).replace(/\B(?=(?:\d{3})+$)/g, ',');
   wholeFormat ??= new Intl.NumberFormat('en', { maximumFractionDigits: 0 });
   return wholeFormat.format(n);
 }

@@ -57,7 +57,7 @@ export { ItemLostError, WorkQueue } from './recipes/work-queue.ts';
 export { RelayedSocket } from './relayed-socket.ts';
 export type { ServerChoice } from './server-choice.ts';
 export { createRequestBytes, setRequestBytes } from './size/request-bytes.ts';
-export { checkRequest, fitsRequest } from './size/request-limit.ts';
+export { checkRequest, fitsRequest, isSurelySmall } from './size/request-limit.ts';
 export type { Roster, TrialServer } from './size/roster.ts';
 export { isRefusedTrial } from './size/trial.ts';
 export { NOT_FORWARDED, ProxyError, type SocksProxy } from './socks-tunnel.ts';

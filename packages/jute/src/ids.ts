@@ -38,5 +38,7 @@ export function counterOf(id: Zxid): number {
 
 /** Formats an id as Apache does: 0x and the lower-case hex of the 64-bit two's complement. */
 export function hex64(value: number | bigint): string {
+  if (typeof value === 'number' && Number.isSafeInteger(value) && value >= 0)
+    return `0x${value.toString(16)}`;
   return `0x${BigInt.asUintN(64, BigInt(value)).toString(16)}`;
 }

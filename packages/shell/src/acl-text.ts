@@ -10,9 +10,9 @@ const BITS: readonly (readonly [string, number])[] = [
 
 /** Formats permissions as letters (`cdrwa` for all), in zkCli.sh's order. */
 export function permissionsText(perms: number): string {
-  return BITS.filter(([, bit]) => (perms & bit) !== 0)
-    .map(([letter]) => letter)
-    .join('');
+  let letters = '';
+  for (const [letter, bit] of BITS) if ((perms & bit) !== 0) letters += letter;
+  return letters;
 }
 
 /**

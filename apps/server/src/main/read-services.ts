@@ -108,7 +108,7 @@ function openNameListing({ stack, hub }: EnsembleContext, index: TreeIndex): Nam
 
 /** Creates the listings behind the tables of children, and tells the pages when theirs are outdated. */
 function openListings({ stack, hub, source, masks, wallMs }: EnsembleContext): ListingCache {
-  const isShown = (path: string): boolean => hub.shown.some(({ focus }) => focus === path);
+  const isShown = (path: string): boolean => hub.isFocused(path);
   const listings = new ListingCache({
     tree: source.writer.tree,
     replica: () => source.transactions.replica(),
@@ -119,7 +119,7 @@ function openListings({ stack, hub, source, masks, wallMs }: EnsembleContext): L
       currentReplica: () => source.znodes.currentReplica(),
       isShown,
       onOutdated(path) {
-        if (hub.isSeen(path) && isShown(path)) hub.publish({ kind: 'listing', path });
+        if (isShown(path) && hub.isSeen(path)) hub.publish({ kind: 'listing', path });
       },
     },
   });

@@ -145,6 +145,12 @@ export class StreamHub {
     return isSeen;
   }
 
+  /** Whether any page has this znode open. */
+  isFocused(path: string): boolean {
+    for (const { znodes } of this.#subscribers) if (znodes?.focus === path) return true;
+    return false;
+  }
+
   /** The znodes that each page shows. */
   get shown(): ShownZnodes[] {
     return [...this.#subscribers].flatMap(({ znodes }) => znodes ?? []);

@@ -18,6 +18,8 @@ export function createRequestBytes(
   acl: CreateOptions['acl'] = OPEN_ACL,
   ttlMs: number | null = null,
 ): number {
-  const aclBytes = acl.reduce((sum, { scheme, id }) => sum + ENTRY_BYTES + Buffer.byteLength(scheme + id), 4);
+  let aclBytes = 4;
+  for (const { scheme, id } of acl)
+    aclBytes += ENTRY_BYTES + Buffer.byteLength(scheme) + Buffer.byteLength(id);
   return setRequestBytes(path, dataBytes + aclBytes + (ttlMs === null ? 0 : TTL_BYTES));
 }

@@ -46,6 +46,12 @@ export async function checkRequest(
   return sent > DEFAULT_REQUEST_BYTES ? limit.checkMembers(sent) : limit.checkOwnServer(sent);
 }
 
+/** Whether `checkRequest` accepts this size, and every smaller one, without asking a server. */
+export function isSurelySmall(client: ZooKeeper, bytes: number): boolean {
+  const { chroot, limits } = client[LINK];
+  return bytes + Buffer.byteLength(chroot) <= Math.min(ASSUMED_BYTES, limits.maxRequestBytes);
+}
+
 /** Like `checkRequest`, but resolves only to whether nobody refuses the size. */
 export async function fitsRequest(client: ZooKeeper, bytes: number, isSuspect = false): Promise<boolean> {
   return (await checkRequest(client, bytes, isSuspect)).fits;

@@ -35,6 +35,9 @@ export function comparableAcls(
 
 /** Whether two ACLs have the same entries. Order and repetition do not matter, because they permit nothing. */
 export function isSameAcl(a: readonly AclView[], b: readonly AclView[]): boolean {
+  const isIdentical = ({ scheme, id, perms }: AclView, index: number): boolean =>
+    b[index]?.scheme === scheme && b[index].id === id && b[index].perms === perms;
+  if (a.length === b.length && a.every(isIdentical)) return true;
   const [first, second] = comparableAcls(a, b).map((acl) =>
     [...new Set(acl.map(({ scheme, id, perms }) => JSON.stringify([scheme, id, perms])))].sort().join(),
   );

@@ -124,5 +124,6 @@ export function isAnswered(confirmation: Confirmation, answers: Answers): boolea
 
 /** Returns the protected path that a write to `path` must confirm; null if there is none. */
 export function protectingPrefix(prefixes: readonly string[], path: string): string | null {
-  return prefixes.find((each) => path === each || each === '/' || path.startsWith(`${each}/`)) ?? null;
+  const isAbove = (each: string): boolean => path[each.length] === '/' && path.startsWith(each);
+  return prefixes.find((each) => path === each || each === '/' || isAbove(each)) ?? null;
 }

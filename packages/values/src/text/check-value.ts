@@ -62,5 +62,8 @@ export function checkValue(
 }
 
 function languageOfStart(data: Uint8Array): Language | null {
+  // Most values are ruled out by their first byte. Of the bytes above a space, only 0xa0 is white space.
+  const first = data[0] ?? 0;
+  if (first > 0x20 && first !== 0x5b && first !== 0x7b && first !== 0xa0) return null;
   return JSON_START.test(String.fromCharCode(...data.subarray(0, START_BYTES))) ? 'json' : null;
 }

@@ -284,7 +284,8 @@ export class RecipeRegistry {
       for (const { memory } of this.#remembered.values()) memory.interrupt();
     }
     if (change.kind !== 'znode' || change.change === 'stat' || change.path === CANARY_PATH) return;
-    const isKnown = (path: string) => isIdleLine(path) || this.#remembered.has(keyOf({ path, as: null }));
+    const isKnown = (path: string) =>
+      isIdleLine(path) || (this.#remembered.size > 0 && this.#remembered.has(keyOf({ path, as: null })));
     if (change.change !== 'changed' && !concerned(change.path).some(isKnown)) this.#survey.outdate();
     this.#schedule();
   }

@@ -29,6 +29,7 @@ export class RequestedAcls {
 
   /** Returns the ACL to send. `auth` is replaced now, because a login that a shell adds later would become part of it. */
   resolve(acl: readonly AclView[]): AclView[] {
+    if (acl.every(({ scheme }) => scheme !== 'digest' && scheme !== 'auth')) return [...acl];
     const { digestIds } = this.#us;
     const expandsAuth = digestIds.some((id) => this.#hiddenIds.includes(id));
     return acl.flatMap((entry) => {
@@ -47,6 +48,7 @@ export class RequestedAcls {
   /** Whether a resolved ACL shows a hidden hash to somebody who cannot read it in the ACL `existing`. */
   exposes(acl: readonly AclView[], existing: readonly AclView[] | null): boolean {
     const named = this.#hiddenIds.filter((id) => names(acl, id));
+    if (named.length === 0) return false;
     const others = acl.filter((entry) => isAdmin(entry) && !this.#isOwn(entry));
     return named.some((id) => {
       const knowing = existing !== null && names(existing, id) ? existing.filter(isAdmin) : [];

@@ -7,7 +7,7 @@ import { FaultError } from '../../base/faults.ts';
 import type { Refusal } from '../../tree/tree-reader.ts';
 import type { Job } from '../jobs/job.ts';
 import type { JobContext } from '../jobs/job-context.ts';
-import { type JobSteps, overwrites, stepsOf } from '../plans/plan-of-job.ts';
+import { type JobSteps, overwrites, stepChunksOf, stepsOf } from '../plans/plan-of-job.ts';
 import {
   type CounterStep,
   type CreateStep,
@@ -155,15 +155,16 @@ class Run {
 
   async #runSteps(): Promise<void> {
     let subtree: DeleteStep[] = [];
-    for await (const step of stepsOf(this.#steps)) {
-      if (step.op === 'none') this.#outcome.leaveOut(step);
-      else if (step.op === 'counter') this.#counters.push(step);
-      else if (step.op !== 'delete') await this.#queue(step);
-      else if (subtree.push(step) >= (subtree[0]?.subtree ?? 1)) {
-        await this.#deleteSubtree(subtree);
-        subtree = [];
+    for await (const chunk of stepChunksOf(this.#steps))
+      for (const step of chunk) {
+        if (step.op === 'none') this.#outcome.leaveOut(step);
+        else if (step.op === 'counter') this.#counters.push(step);
+        else if (step.op !== 'delete') await this.#queue(step);
+        else if (subtree.push(step) >= (subtree[0]?.subtree ?? 1)) {
+          await this.#deleteSubtree(subtree);
+          subtree = [];
+        }
       }
-    }
     await this.#flush();
     await this.#runner.inspectParents();
     await this.#finishCreates();

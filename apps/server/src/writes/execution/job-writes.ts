@@ -1,11 +1,11 @@
 import { inParallel } from '@vivarium/base';
-import { checkRequest, fitsRequest, type ZooKeeper } from '@vivarium/client';
+import { checkRequest, fitsRequest, isSurelySmall, type ZooKeeper } from '@vivarium/client';
 import type { WritingJob } from '@vivarium/contract';
 import { apiError, FaultError } from '../../base/faults.ts';
 import { clientTree } from '../../tree/client-tree.ts';
 import { bulkReader } from '../../tree/tree-reader.ts';
 import { requireConfirmed } from '../guard/confirmations.ts';
-import type { GuardedWrites, PlannedWrite } from '../guard/guarded-writes.ts';
+import type { PlannedWrite } from '../guard/guarded-writes.ts';
 import { afterLostReply } from '../guard/lost-reply.ts';
 import type { Job } from '../jobs/job.ts';
 import type { JobContext } from '../jobs/job-context.ts';
@@ -72,8 +72,9 @@ export async function writeAll<T>(
   others?: OtherWrites,
 ): Promise<JobWritten<T>[]> {
   const tracker = new WriteTracker<JobWrite<T>, T>(planned);
+  const permit = writes.permitterOf(job.author);
   for (const write of planned) {
-    const code = refusal(writes, job, write.intent.path);
+    const code = refusal(permit, write.intent.path);
     if (code !== null) tracker.settle(write, { code });
   }
   if (tracker.pending.length < planned.length)
@@ -84,11 +85,13 @@ export async function writeAll<T>(
     planned.map(({ requestBytes }) => requestBytes),
     chroot,
   );
+  const largestBytes = planned.reduce((most, { requestBytes }) => Math.max(most, requestBytes), 0);
   // A server answers a request that is too large by closing the connection, so repeating it would never end.
   const refuseOversized = (isSuspect: boolean): Promise<void> =>
     job.withRetry(async () => {
       const check = (bytes: number) => checkRequest(client(), bytes, isSuspect);
       const ofTransaction = planned[0]?.atomic && (await check(atomicBytes));
+      if (ofTransaction === undefined && !isSuspect && isSurelySmall(client(), largestBytes)) return;
       for (const write of tracker.pending) {
         const { fits, uncheckedMembers } = ofTransaction ?? (await check(write.requestBytes));
         if (!fits) tracker.settle(write, { code: TOO_LARGE_DATA });
@@ -106,12 +109,12 @@ export async function writeAll<T>(
   // Wait for a connection first, so that no audit records are stored for writes that cannot be sent.
   let connected = await connectionOf(job, client);
   const { lastZxid } = connected;
-  await ledger.plan(tracker.pending.flatMap(({ back }) => back(lastZxid) ?? []));
+  await ledger.plan(tracker.pending.map(({ back }) => back(lastZxid)).filter((step) => step !== null));
   let isFinished = false;
   try {
     for (let attempt = 1; tracker.pending.length > 0; attempt += 1) {
       const checked = withLastCheck(connected, tracker.pending, attempt === 1, mayJoin, others);
-      const parts = tracker.pending.flatMap(({ atomic }) => atomic ?? []);
+      const parts = tracker.pending.map(({ atomic }) => atomic).filter((part) => part !== undefined);
       const batch = parts.length > 0 ? asTransaction(connected, checked, parts) : checked;
       const outage = tracker.record(await writes.batch(batch, job.author));
       const doubtful = planned.filter((write) => tracker.isInDoubt(write));
@@ -209,9 +212,9 @@ function withLastCheck<T>(
  * Checks whether the job may write to `path`, and returns null if it may. For a protected path it returns PROTECTED,
  * and for Keeper's own nodes KEEPER_SYSTEM_TREE, because only this one write has to fail. Any other refusal is thrown.
  */
-function refusal(writes: GuardedWrites, job: Job<WritingJob>, path: string): string | null {
+function refusal(permit: (path: string) => void, path: string): string | null {
   try {
-    writes.permit(path, job.author);
+    permit(path);
     return null;
   } catch (error) {
     if (error instanceof FaultError && ['PROTECTED', 'KEEPER_SYSTEM_TREE'].includes(error.fault.code))

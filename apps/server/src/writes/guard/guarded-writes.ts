@@ -94,6 +94,21 @@ export class GuardedWrites {
   }
 
   /**
+   * Returns `permit` for the writes of one batch, which checks the safe mode once for each protected path. Do not keep it
+   * across an await, because the mode may change.
+   */
+  permitterOf(author: Author): (path: string, right?: WriteRight) => void {
+    const permitted = new Set<string | null>();
+    return (path, right = 'edit') => {
+      this.#permitRight(path, author, right);
+      const prefix = this.safeMode.protecting(path);
+      if (permitted.has(prefix) && !this.isKeeperSystem(path)) return;
+      this.permitPath(path, author);
+      permitted.add(prefix);
+    };
+  }
+
+  /**
    * Requires the confirmations of a change at `path`. Nobody is asked to confirm a write that `permit` would refuse.
    * @throws the errors of `permit` and `requireConfirmed`
    */
@@ -145,7 +160,8 @@ export class GuardedWrites {
   async batch<T>(planned: readonly PlannedWrite<T>[], author: Author): Promise<AuditedResult<T>[]> {
     const { check } = this.safeMode;
     await check?.ready();
-    for (const { intent, right } of planned) this.permit(intent.path, author, right);
+    const permit = this.permitterOf(author);
+    for (const { intent, right } of planned) permit(intent.path, right);
     const { who, from, guard = {}, job, undoes } = author;
     const { reason, ticket } = guard;
     const origin = { who, from, connection: this.#connection(), reason, ticket, job, undoes };
@@ -153,7 +169,9 @@ export class GuardedWrites {
       planned.map(({ intent }) => intent),
       origin,
     );
-    const sends = await Promise.all(planned.map((each, index) => prepare(each, first + index)));
+    const sends = planned.some(({ before }) => before !== undefined)
+      ? await Promise.all(planned.map((each, index) => prepare(each, first + index)))
+      : planned.map(({ write }) => write);
     const written = await Promise.all(sends.map((send, index) => settle(send, first + index, check)));
     const outcomes = written.map(
       (each, index): AuditOutcome => [

@@ -17,7 +17,7 @@ import { endsEarly, readOn } from '../../storage/files/whole-lines.ts';
 import { convertApart } from '../transfer/convert-apart.ts';
 import { isLfsPointer, LFS_POINTER_BYTES_MAX } from '../transfer/git-files.ts';
 import type { UploadChoice } from '../transfer/parsed-node.ts';
-import { checkedHead } from '../transfer/stored-upload.ts';
+import { checkedHead, storedHead } from '../transfer/stored-upload.ts';
 import { type Conversion, type UploadLine, uploadLineOf } from '../transfer/upload-file.ts';
 import type { UploadHead } from '../transfer/upload-head.ts';
 import { newId } from './job-runner.ts';
@@ -59,6 +59,8 @@ export class UploadStore {
 
   /** Number of viewers' uploads that are being received or converted. Each takes space on the disk. */
   #pendingOfViewers = 0;
+  /** The upload that was last written or checked. It need not be checked again until its file changes. */
+  #checked: { readonly stamp: string; readonly head: UploadHead } | null = null;
 
   private constructor(dir: string, wallMs: () => number, missing: (id: string) => FaultError) {
     this.#dir = dir;
@@ -139,8 +141,13 @@ export class UploadStore {
     if (!ID.test(id)) throw apiError('BAD_UPLOAD');
     const path = this.#path(id);
     if (!existsSync(path)) throw this.#missing(id);
+    const stamp = await stampOf(path);
+    if (this.#checked?.stamp === stamp) return this.#checked.head;
+    const head = await checkedHead(path);
     // Convert a file that has no header line: the first release stored uploads unconverted.
-    return (await checkedHead(path)) ?? (await this.#convert(id, path));
+    if (head === null) return this.#convert(id, path);
+    this.#checked = { stamp, head };
+    return head;
   }
 
   /** Returns the nodes of an upload in chunks, parents first, and the entries that could not be read. */
@@ -185,6 +192,9 @@ export class UploadStore {
     try {
       const head = await this.convert(from, draft, choice, id.endsWith(VIEWER));
       await rename(draft, this.#path(id));
+      const stamp = await stampOf(this.#path(id));
+      const stored = await storedHead(this.#path(id));
+      this.#checked = stored && { stamp, head: stored };
       return head;
     } finally {
       await rm(draft, { force: true });
@@ -229,6 +239,11 @@ export class UploadStore {
       await rm(join(this.#dir, name), { force: true });
     }
   }
+}
+
+async function stampOf(path: string): Promise<string> {
+  const { ino, size, ctimeNs } = await stat(path, { bigint: true });
+  return `${path} ${ino} ${size} ${ctimeNs}`;
 }
 
 /** Whether the servers may accept more than the default. Without a connection, the plan decides that later. */

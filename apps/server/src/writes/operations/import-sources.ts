@@ -13,7 +13,7 @@ import { placeBelow } from '../transfer/target-path.ts';
 import type { UploadHead } from '../transfer/upload-head.ts';
 import { canHoldName } from './prunable-upload.ts';
 
-const CHUNK = 128;
+const CHUNK = 512;
 const WHY_KEPT = { excluded: 'pruneExcluded', omitted: 'pruneOmitted', submodule: 'pruneSubmodule' } as const;
 
 export interface ImportSource {

@@ -115,6 +115,11 @@ export function stepFor(spec: JobSpec, step: PlannedStep): PlannedStep {
   return isSkipped ? { op: 'none', what: 'kept', path: step.path, detail: 'change' } : step;
 }
 
-export async function* stepsOf({ plan, spec }: JobSteps): AsyncGenerator<PlannedStep> {
-  for await (const lines of plan.lines()) for (const line of lines) yield stepFor(spec, plan.parse(line));
+/** Like `stepsOf`, without a promise for each step. */
+export async function* stepChunksOf({ plan, spec }: JobSteps): AsyncGenerator<PlannedStep[]> {
+  for await (const lines of plan.lines()) yield lines.map((line) => stepFor(spec, plan.parse(line)));
+}
+
+export async function* stepsOf(steps: JobSteps): AsyncGenerator<PlannedStep> {
+  for await (const chunk of stepChunksOf(steps)) yield* chunk;
 }

@@ -1,4 +1,4 @@
-import { fitsRequest } from '@vivarium/client';
+import { fitsRequest, isSurelySmall } from '@vivarium/client';
 import {
   type AclView,
   isMaskedAcl,
@@ -67,6 +67,8 @@ export class StepChecks {
   readonly #roots: readonly string[];
   /** Schemes that the servers are known to accept. */
   readonly #schemes: Set<string>;
+  /** The largest request so far that fits without asking a server. */
+  #smallBytes = 0;
 
   private constructor(
     job: Retrier,
@@ -78,7 +80,13 @@ export class StepChecks {
     this.#writes = writes;
     this.#us = us;
     this.#quotas = new QuotaForecast(quotas);
-    this.fits = (bytes) => job.withRetry(() => fitsRequest(client(), bytes));
+    this.fits = async (bytes) => {
+      if (bytes <= this.#smallBytes) return true;
+      return job.withRetry(() => {
+        if (isSurelySmall(client(), bytes)) this.#smallBytes = Math.max(this.#smallBytes, bytes);
+        return fitsRequest(client(), bytes);
+      });
+    };
     this.#roots = roots;
     this.#schemes = new Set([...BUILT_IN, ...(us.identities ?? []).map(({ scheme }) => scheme)]);
   }
@@ -169,7 +177,9 @@ export class StepChecks {
     // A write that is not made frees no space.
     const excess =
       isSkipped && nodes + bytes < 0 ? null : this.#quotas.add(path, { nodes, bytes }, needs.isAtomic);
-    return [...warnings, excess, undoWarning].filter((each) => each !== null);
+    if (excess !== null) warnings.push(excess);
+    if (undoWarning !== null) warnings.push(undoWarning);
+    return warnings;
   }
 
   /** Returns why the servers would refuse the reverse of the next step; null if they would not. */

@@ -171,7 +171,7 @@ export function mismatchCode(
 }
 
 export function base64(data: Uint8Array | null): string | null {
-  return data === null ? null : Buffer.from(data.buffer, data.byteOffset, data.length).toString('base64');
+  return data === null ? null : data.toBase64();
 }
 
 export function bytesOf(stored: string | null): Buffer | null {

@@ -35,7 +35,7 @@ const UNKNOWN_NODE: ReadonlySet<FindingCode> = new Set([
 const NOTES_MAX = 100;
 /** Number of characters that a finding quotes of a path or field name that is too long. */
 const QUOTED_LENGTH = 200;
-const PENDING_BYTES_MAX = 1_048_576;
+const PENDING_BYTES_MAX = 65_536;
 /**
  * File formats that list only the nodes that have data. The root of such an import is the closest common ancestor of
  * the listed nodes, never a listed node.
@@ -86,7 +86,7 @@ export class ImportSink implements Findings {
   readonly #unknown = new Set<string>();
   readonly #scratch: FileHandle;
   readonly requestBytesMax: number;
-  #pending: Buffer[] = [];
+  #pending = '';
   #at = 0;
   #flushedAt = 0;
 
@@ -121,10 +121,10 @@ export class ImportSink implements Findings {
       ttlMs: ttlMs ?? undefined,
       counter: node.counter || undefined,
     };
-    const bytes = Buffer.from(JSON.stringify(fields));
-    const { length } = bytes;
+    const json = JSON.stringify(fields);
+    const length = Buffer.byteLength(json);
     this.slices.set(path, { path, line, at: this.#at, length });
-    this.#pending.push(bytes);
+    this.#pending += json;
     this.#at += length;
     if (this.#at - this.#flushedAt > PENDING_BYTES_MAX) this.flush();
     return true;
@@ -165,8 +165,8 @@ export class ImportSink implements Findings {
 
   /** Appends the buffered nodes to the scratch file. */
   flush(): void {
-    appendFileSync(this.#scratch.fd, Buffer.concat(this.#pending));
-    this.#pending = [];
+    appendFileSync(this.#scratch.fd, this.#pending);
+    this.#pending = '';
     this.#flushedAt = this.#at;
   }
 

@@ -4,6 +4,8 @@ import { Perms } from '@vivarium/jute';
 import { permissionsText } from '@vivarium/shell';
 
 const SCHEMES = ['world', 'auth', 'digest', 'ip', 'sasl', 'x509'];
+/** Most znodes have only this ACL entry. */
+const OPEN_TEXT = 'world:anyone:cdrwa';
 const PERMISSIONS: Readonly<Record<string, number>> = { r: 1, w: 2, c: 4, d: 8, a: 16 };
 /** Control characters that do not occur in text. Data that contains one counts as binary, even if it is valid UTF-8. */
 // biome-ignore lint/suspicious/noControlCharactersInRegex: the pattern searches for them.
@@ -14,17 +16,19 @@ export const isControl = (char: string): boolean => CONTROLS.test(char);
 /** Returns the data field of an export line: `text` if possible, so that people can read and diff it, else `base64`. */
 export function dataField(data: Uint8Array | null): Pick<TextExportedNode, 'text' | 'base64'> {
   if (data === null) return {};
-  const bytes = Buffer.from(data.buffer, data.byteOffset, data.byteLength);
+  const bytes = Buffer.isBuffer(data) ? data : Buffer.from(data.buffer, data.byteOffset, data.byteLength);
   const text = isUtf8(bytes) ? bytes.toString('utf8') : null;
   return text === null || CONTROLS.test(text) ? { base64: bytes.toString('base64') } : { text };
 }
 
 export function aclText({ scheme, id, perms }: AclView): string {
+  if (scheme === 'world' && id === 'anyone' && perms === Perms.all) return OPEN_TEXT;
   return `${scheme}:${id}:${permissionsText(perms)}`;
 }
 
 /** Parses `scheme:id:permissions`; the id may contain colons. Null if it is invalid. */
 export function aclOf(text: string): AclView | null {
+  if (text === OPEN_TEXT) return { scheme: 'world', id: 'anyone', perms: Perms.all };
   const [, scheme = '', id = '', letters = ''] = /^([^:]+):(.*):\s*([cdrwa]*)\s*$/is.exec(text) ?? [];
   let perms = 0;
   for (const letter of letters.toLowerCase()) perms |= PERMISSIONS[letter] ?? 0;

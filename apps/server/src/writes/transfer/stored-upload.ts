@@ -27,3 +27,10 @@ export async function checkedHead(path: string): Promise<UploadHead | null> {
   if (head === null || nodes < head.nodes) throw reportProblem(path, 'cut').refusal;
   return head;
 }
+
+/** Like `checkedHead`, but reads only the header. */
+export async function storedHead(path: string): Promise<UploadHead | null> {
+  for await (const { bytes } of readOn(path))
+    return headOf(path, bytes.toString('utf8', 0, bytes.indexOf('\n')));
+  return null;
+}

@@ -90,7 +90,7 @@ export class UndoLedger {
         step.op === 'setData' || step.op === 'delete' ? `${step.version} ${step.path}` : [],
       ),
     );
-    return this.#written.has(`${version} ${path}`);
+    return this.#written.size > 0 && this.#written.has(`${version} ${path}`);
   }
 
   /** Whether an earlier run of the job is known to have created a znode. */
@@ -98,7 +98,7 @@ export class UndoLedger {
     this.#created ??= new Set(
       this.#file?.earlier.flatMap((step) => (step.op === 'delete' && step.czxid !== null ? step.path : [])),
     );
-    return this.#created.has(path);
+    return this.#created.size > 0 && this.#created.has(path);
   }
 
   get #earlierDeletes(): ReadonlySet<string> {

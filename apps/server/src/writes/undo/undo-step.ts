@@ -175,7 +175,8 @@ export function isUnheard(step: UnheardCreate, data: Uint8Array | null, stat: St
 }
 
 export function withFacts<Step extends UndoStep>(step: Step, facts: WriteFacts): Step {
-  return { ...step, write: { ...step.write, ...facts } };
+  // Several spreads in one literal are much slower, which a bulk write notices.
+  return Object.assign({}, step, { write: Object.assign({}, step.write, facts) });
 }
 
 export function readersOf(acl: readonly AclView[] | null | undefined): Pick<WriteFacts, 'readers'> {

@@ -142,9 +142,11 @@ export class SeenChanges {
       [parent === top ? top : (parentOrNull(parent) ?? top), GRANDPARENTS_MAX],
       [top, FOLDERS_MAX],
     ] as const;
-    for (const [folder, limit] of folders)
-      if (this.#lines.has(`below ${folder}`) || this.#take('folders', limit))
-        return open(`below ${folder}`, folder, true);
+    for (const [folder, limit] of folders) {
+      const folderKey = `below ${folder}`;
+      const line = this.#lines.get(folderKey);
+      if (line !== undefined || this.#take('folders', limit)) return line ?? open(folderKey, folder, true);
+    }
     return open('rest', null, true);
   }
 
@@ -162,7 +164,11 @@ export class SeenChanges {
   /** Reserves a line for a single znode. Returns false if the limit has been reached. */
   #takeZnodeLine(path: string): boolean {
     const kind = isConfigPath(path) ? 'config' : 'plain';
-    const scopes = [`${kind} in ${parentOrNull(path)}`, `${kind} below ${topOf(path)}`];
+    const used = this.#used.get(kind) ?? 0;
+    const topScope = `${kind} below ${topOf(path)}`;
+    // Nearly all changes of a flood end here.
+    if (used >= QUIET_TOPS_FROM && (this.#used.get(topScope) ?? 0) >= QUIET_LINES) return false;
+    const scopes = [`${kind} in ${parentOrNull(path)}`, topScope];
     const [isQuietParent, isQuietTop] = scopes.map((scope) => (this.#used.get(scope) ?? 0) < QUIET_LINES);
     let limit = QUIET_PARENTS_FROM;
     if (isQuietParent) limit = isQuietTop ? ZNODES_MAX : QUIET_TOPS_FROM;

@@ -2,6 +2,8 @@ import type { EventLevel } from '@vivarium/contract';
 
 const CONFIG_NAME =
   /(^|[^a-z])(conf|configs?|configuration|settings|flags)([^a-z]|$)|^(clusterprops|security|aliases)\.json$/i;
+/** Occurs in every path with a `CONFIG_NAME`, and is much faster to test. */
+const CONFIG_HINT = /conf|settings|flags|\.json/i;
 const RECIPE_NAME = /(^|[^a-z])(locks?|queues?|leases|mutex)([^a-z]|$)/i;
 /**
  * ZooKeeper appends ten digits to the name of a sequential znode. The first digit is 0 until the counter reaches a
@@ -17,11 +19,13 @@ export function sequenceParentOf(path: string): string | null {
 
 /** Returns the top-level znode of a path. */
 export function topOf(path: string): string {
-  return path.split('/', 2).join('/');
+  const end = path.indexOf('/', 1);
+  return end < 0 ? path : path.slice(0, end);
 }
 
 /** Whether a name in the path suggests configuration. Ignores names that are encoded URLs, such as Dubbo's. */
 export function isConfigPath(path: string): boolean {
+  if (!CONFIG_HINT.test(path)) return false;
   return path.split('/').some((name) => !name.includes('%') && CONFIG_NAME.test(name));
 }
 
