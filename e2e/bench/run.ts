@@ -19,7 +19,7 @@ import { measureWatching } from './watching/run.ts';
 
 const HELP = `Measures Apache ZooKeeper 3.8.0 and ours in turn, in one run.
   bulk           instead: the dashboard's bulk writes on Apache 3.9.6, and another client's latency meanwhile
-                 (cells: import, delete, shell; only if named: copy, undo, zip)
+                 (cells: import, delete, shell; only if named: copy, undo, zip, cycle, command)
   client         instead: our client and those of the registry, which are installed in a temporary folder
   dashboard      instead: the page in a real Chromium, with three members (cells: start, rest, import, children, search,
                  activity, backup, pixel, value, busy, crowd, deaf, past, outage, team, fleet, sessions, tap, overview, far,

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { rmSync } from 'node:fs';
 import { availableParallelism, loadavg } from 'node:os';
 import { setTimeout as delay } from 'node:timers/promises';
+import { fileURLToPath } from 'node:url';
 import { ZooKeeper } from '@vivarium/client';
 import type { JobView } from '@vivarium/contract';
 import { apacheVersionClassPath } from '../../harness/apache-versions.ts';
@@ -16,6 +17,7 @@ import {
 import { Vivarium } from '../../harness/vivarium-up.ts';
 import { cpuSeconds } from '../dashboard/stage.ts';
 import { residentKiB } from '../process-memory.ts';
+import { measureCommand, measureCycle } from './cycle.ts';
 import { createFiles, measureFormat } from './downloads.ts';
 import { copyTree, deleteTree, importFile, undoJob } from './jobs.ts';
 import { latenciesDuring, OTHER_PATH, type Readings, timeOf } from './other-client.ts';
@@ -24,7 +26,8 @@ import { Subtree, VALUE_BYTES } from './subtree.ts';
 
 const APACHE = '3.9.6';
 const USUAL_CELLS = ['import', 'delete', 'shell'];
-const CELLS = [...USUAL_CELLS, 'copy', 'undo', 'zip'];
+const CELLS = [...USUAL_CELLS, 'copy', 'undo', 'zip', 'cycle', 'command'];
+const THIS_CHECKOUT = fileURLToPath(new URL('../../..', import.meta.url));
 const REST_MS = 1_000;
 const PATIENCE_MS = 600_000;
 
@@ -71,7 +74,7 @@ export async function measureBulk(options: BulkOptions): Promise<boolean> {
   }
   const outcomes = results.outcomes();
   console.log(
-    `\n${znodes} znodes of ${VALUE_BYTES} bytes (1 kB in downloads), one Apache ${APACHE}, fsync on, median of ${repetitions}, ` +
+    `\n${znodes} znodes of ${VALUE_BYTES} bytes (1 kB in downloads, 100 in cycle and command), one Apache ${APACHE}, fsync on, median of ${repetitions}, ` +
       `${availableParallelism()} cores, Node ${process.versions.node}, load ${loadavg()[1]?.toFixed(1)}\n\n${outcomes.table()}`,
   );
   const missed = outcomes.missed();
@@ -116,6 +119,20 @@ async function measureBuild(scene: Scene, build: Build): Promise<void> {
         await withDashboard(scene, build, dataDir, (api) => measureFormat(api, format)),
         build,
       );
+  if (cells.includes('cycle')) {
+    const readings = await withDashboard(scene, build, dataDir, (api, pid) =>
+      measureCycle(api, pid, dataDir, scene.znodes),
+    );
+    scene.results.note('cycle', readings, build);
+  }
+  if (cells.includes('command')) {
+    const checkout = build === 'ours' ? THIS_CHECKOUT : (scene.against ?? THIS_CHECKOUT);
+    scene.results.note(
+      'command',
+      await measureCommand(scene.client, scene.server.address, checkout, scene.znodes),
+      build,
+    );
+  }
   rmSync(dataDir, { recursive: true });
 }
 

@@ -10,7 +10,11 @@ const FILE = 'export.jsonl';
 const PATIENCE_MS = 600_000;
 const PRINTS_USAGE = `data:text/javascript,process.on('exit',()=>console.error('usage',JSON.stringify(process.resourceUsage())))`;
 
-async function command({ checkout, dir }: Scene, args: readonly string[], prints: RegExp): Promise<Readings> {
+export async function command(
+  { checkout, dir }: Pick<Scene, 'checkout' | 'dir'>,
+  args: readonly string[],
+  prints: RegExp,
+): Promise<Readings> {
   const all = ['--import', PRINTS_USAGE, ...launcherOf(checkout), ...args];
   const { code, stdout, stderr, durationMs } = await run(process.execPath, all, {
     cwd: dir,
