@@ -1,4 +1,5 @@
-import { setFlagsFromString } from 'node:v8';
+import { getHeapStatistics, setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
 
 // These functions change V8's flags for the rest of the process. Do not call them at the start, because a changed flag
 // invalidates the cached code of the built-in modules that are loaded later.
@@ -39,4 +40,40 @@ export function tuneForFleet(): void {
 export function limitHeapGrowth(): void {
   if (!isTunedByUser(process.execArgv, process.env.NODE_OPTIONS))
     setFlagsFromString('--heap-growing-percent=40');
+}
+
+/** A job is large from this number of znodes, or if the process grows by this much while it runs, bytes. */
+export const LARGE_JOB_ZNODES = 2_000;
+const LARGE_JOB_BYTES = 67_108_864;
+/** The next job of a script, or the one after a preview, would only take the memory again. */
+const RELEASE_AFTER_MS = 1_000;
+/** Collecting a larger heap at once would stop the monitoring for too long, bytes. */
+const RELEASED_HEAP_MAX = 268_435_456;
+
+const jobs = { running: 0, isReleaseDue: false, timer: undefined as NodeJS.Timeout | undefined };
+
+/**
+ * Notes the start of a job, and returns the function to call at its end. Once a large job has ended and no other is
+ * running, their memory goes back to the operating system. V8 would keep it for as long as the process stays a little busy.
+ */
+export function trackJobMemory(): (znodes: number) => void {
+  const before = process.memoryUsage.rss();
+  jobs.running += 1;
+  clearTimeout(jobs.timer);
+  return (znodes) => {
+    jobs.running -= 1;
+    jobs.isReleaseDue ||= znodes >= LARGE_JOB_ZNODES || process.memoryUsage.rss() - before >= LARGE_JOB_BYTES;
+    if (jobs.isReleaseDue && jobs.running === 0)
+      jobs.timer = setTimeout(releaseMemory, RELEASE_AFTER_MS).unref();
+  };
+}
+
+function releaseMemory(): void {
+  jobs.isReleaseDue = false;
+  if (getHeapStatistics().used_heap_size > RELEASED_HEAP_MAX) return;
+  if (isTunedByUser(process.execArgv, process.env.NODE_OPTIONS)) return;
+  // Only contexts that are created while the flag is set have the function. This flavor also shrinks the heap.
+  setFlagsFromString('--expose-gc');
+  runInNewContext("gc({ type: 'major', execution: 'sync', flavor: 'last-resort' })");
+  setFlagsFromString('--no-expose-gc');
 }

@@ -21,3 +21,24 @@ it.each([
 ])('leaves the collector alone if the user has passed %j or "%s"', (execArgv, nodeOptions) => {
   expect(chooseFleetFlags(execArgv, nodeOptions)).toEqual([]);
 });
+
+it('shrinks the heap after a large job, but not while another job runs', () => {
+  const module = new URL('../../src/base/garbage-collection.ts', import.meta.url).href;
+  const script = `
+    const { trackJobMemory, LARGE_JOB_ZNODES } = await import(${JSON.stringify(module)});
+    const { mock } = await import('node:test');
+    mock.timers.enable({ apis: ['setTimeout'] });
+    const [endLarge, endSmall] = [trackJobMemory(), trackJobMemory()];
+    let kept = Array.from({ length: 1e6 }, (_, n) => ({ n }));
+    kept = null;
+    const heaps = [() => endLarge(LARGE_JOB_ZNODES), () => endSmall(1)].map((end) => {
+      end();
+      mock.timers.tick(1_000);
+      return process.memoryUsage().heapTotal;
+    });
+    console.log(heaps[1] / heaps[0], typeof gc);`;
+  const { stdout } = spawnSync(process.execPath, ['--input-type=module', '-e', script], { encoding: 'utf8' });
+  const [ratio, type] = stdout.trim().split(' ');
+  expect(Number(ratio)).toBeLessThan(0.5);
+  expect(type).toBe('undefined');
+});

@@ -12,6 +12,7 @@ import {
 } from '@vivarium/contract';
 import type { Author } from '../../base/author.ts';
 import { apiError, type FaultError } from '../../base/faults.ts';
+import { trackJobMemory } from '../../base/garbage-collection.ts';
 import { idOf } from '../../base/principal.ts';
 import { SerialQueue } from '../../base/serial-queue.ts';
 import type { AuditLog } from '../../storage/audit/audit-log.ts';
@@ -279,7 +280,8 @@ export class JobRunner {
       record = await this.#record(job);
       await stored;
       await this.#options.checks?.admit(job);
-      await handler(job);
+      const noteEnd = trackJobMemory();
+      await handler(job).finally(() => noteEnd(job.view.done));
       job.end(null);
     } catch (error) {
       job.end(diskFault(error) ?? error);
