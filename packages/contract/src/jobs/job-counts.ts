@@ -2,6 +2,26 @@ import type { CreateKind } from '../writes/write.ts';
 import type { JobKind } from './job.ts';
 import type { PlanWarning } from './plan.ts';
 
+/**
+ * The counts that say why znodes were skipped, by the `detail` of their rows. These znodes also count as `skipped`. The
+ * other skipped znodes are ephemeral.
+ */
+export const SKIP_COUNTS = {
+  ENCODED: 'skippedEncoded',
+  BINARY: 'skippedBinary',
+  TEXT_ABSENT: 'skippedTextAbsent',
+  KEEPER_SYSTEM_TREE: 'skippedSystem',
+  excluded: 'skippedExcluded',
+  leftOutLater: 'skippedLeftOut',
+} as const;
+export type SkipCount = (typeof SKIP_COUNTS)[keyof typeof SKIP_COUNTS];
+
+/** Returns the count for the reason of a row; undefined unless it was skipped and is not ephemeral. */
+export function skipCountOf(what: string, detail: string | null): SkipCount | undefined {
+  const isListed = what === 'skipped' && detail !== null && Object.hasOwn(SKIP_COUNTS, detail);
+  return isListed ? SKIP_COUNTS[detail as keyof typeof SKIP_COUNTS] : undefined;
+}
+
 /** The counts of a plan. Each kind of preview explains its own. */
 export type PlanCount =
   | 'create'
@@ -12,6 +32,7 @@ export type PlanCount =
   | 'same'
   | 'conflict'
   | 'skipped'
+  | SkipCount
   | 'failed'
   | 'hidden'
   | 'kept'
@@ -44,6 +65,7 @@ type OutcomeCount =
   | 'gone'
   | 'kept'
   | 'skipped'
+  | SkipCount
   | 'failed'
   | 'changedSince'
   | 'inDoubt'

@@ -7,6 +7,7 @@ import {
   type PlanRow,
   type PlanValue,
   type PlanWarning,
+  skipCountOf,
 } from '@vivarium/contract';
 import { edgeNotes, reasonOf, WARNINGS } from '@vivarium/server';
 import { type Bytes, contentOf, diffSections, isText, utf8 } from '@vivarium/values';
@@ -31,8 +32,6 @@ export interface ReportRow {
 
 const SIGNS = { same: ' ', removed: '-', added: '+' } as const;
 const LEFT_OUT: Readonly<Record<string, ReportRow['op']>> = { kept: 'keep', skipped: 'skip' };
-/** The details of skipped znodes that do not name the owner of an ephemeral one. */
-const NOT_EPHEMERAL: readonly string[] = ['KEEPER_SYSTEM_TREE', 'excluded', 'leftOutLater'];
 
 /** The results of a job that leave the target different from the source, and how their rows are printed. */
 const DIFFERENCES: Readonly<Record<string, ReportRow['op']>> = {
@@ -60,7 +59,7 @@ export function reportRow(row: PlanRow, mayShow: boolean, source?: string): Repo
 }
 
 export function whyLeftOut({ what, detail }: Partial<Pick<JobItem, 'what' | 'detail'>>): string {
-  if (what === 'skipped' && !NOT_EPHEMERAL.includes(detail ?? '')) return 'ephemeral';
+  if (what === 'skipped' && skipCountOf(what, detail ?? null) === undefined) return 'ephemeral';
   if (what === 'conflict' || detail === 'conflict') return 'the znode is ephemeral or of a different type';
   if (what === 'countersLost') return 'its sequence counter is too low to be raised';
   const [code = '', line, finding = '', ...about] = (detail ?? '').split(' ');
@@ -107,15 +106,13 @@ function excerptOf(value: PlanValue | null): string | null {
 
 export function rowLines(row: ReportRow): string[] {
   const { op, path, source, oldBytes, newBytes, isUncompared, warnings, reason, diff = [] } = row;
-  const sizes = [oldBytes, newBytes].flatMap((bytes) => (bytes === undefined ? [] : count(bytes)));
-  const notes = [
-    ...(sizes.length === 0 ? [] : [`${sizes.join(' → ')} B`]),
-    ...edgeNotes(row),
-    ...(source === undefined ? [] : [`from ${source}`]),
-    ...(isUncompared ? ['masked, so it was not compared'] : []),
-    ...(reason === undefined ? [] : [reason]),
-    ...warnings.map((each) => WARNINGS[each]),
-  ];
+  const sizes = [oldBytes, newBytes].filter((bytes) => bytes !== undefined).map(count);
+  const notes = sizes.length === 0 ? [] : [`${sizes.join(' → ')} B`];
+  notes.push(...edgeNotes(row));
+  if (source !== undefined) notes.push(`from ${source}`);
+  if (isUncompared) notes.push('masked, so it was not compared');
+  if (reason !== undefined) notes.push(reason);
+  for (const each of warnings) notes.push(WARNINGS[each]);
   return [
     `  ${op.padEnd(8)}${path}${notes.length === 0 ? '' : `  (${notes.join('; ')})`}`,
     ...diff.map((line) => `      | ${line}`),

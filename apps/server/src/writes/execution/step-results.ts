@@ -1,4 +1,4 @@
-import { FAULT_TEXTS, type FaultCode, type Limit, type WritingJob } from '@vivarium/contract';
+import { FAULT_TEXTS, type FaultCode, type Limit, skipCountOf, type WritingJob } from '@vivarium/contract';
 import { apiError, type FaultError, tooLarge } from '../../base/faults.ts';
 import type { Job } from '../jobs/job.ts';
 import { RESULT_NAMES, type ResultNames } from '../jobs/job-counts.ts';
@@ -107,6 +107,8 @@ export class StepResults {
     if (what === 'conflict' && overwrites(this.#job.spec)) this.#isIncomplete = true;
     const name = what === 'conflict' ? 'kept' : what;
     this.#job.add(name);
+    const reason = skipCountOf(what, detail);
+    if (reason !== undefined) this.#job.add(reason);
     this.#job.item(name, path, { detail: what === 'conflict' ? what : detail });
     if (isAboutZnode(step)) this.#job.advance(1);
   }

@@ -1,12 +1,9 @@
-import { type JobKind, type PlanCount, UNDO_WARNINGS } from '@vivarium/contract';
-import { limitHeapGrowth } from '../../base/garbage-collection.ts';
+import { type JobKind, type PlanCount, skipCountOf, UNDO_WARNINGS } from '@vivarium/contract';
+import { LARGE_JOB_ZNODES, limitHeapGrowth } from '../../base/garbage-collection.ts';
 import type { Job } from '../jobs/job.ts';
 import type { JobContext } from '../jobs/job-context.ts';
 import { type ExpectedStat, isLoss, type LeftOut, type PlannedStep } from './step.ts';
 import { type ReplacedContent, UndoSize } from './undo-size.ts';
-
-/** Number of znodes from which the garbage of a job is worth more frequent collections. */
-const LARGE_FROM = 2_000;
 
 /** The inputs of a planner. `job` is a preview, or a job that writes and was started without one. */
 export interface PlannerContext<Kind extends JobKind = JobKind> {
@@ -49,7 +46,7 @@ export class PlanDraft {
     if (step.op !== 'none' && step.op !== 'counter') this.#undoSize.add(step, replaced);
     this.#unstored.push(step);
     if (isAboutZnode(step)) this.#znodes += 1;
-    if (this.#znodes === LARGE_FROM) limitHeapGrowth();
+    if (this.#znodes === LARGE_JOB_ZNODES) limitHeapGrowth();
     for (const warning of step.warnings ?? []) this.report.add(warning);
   }
 
@@ -64,6 +61,8 @@ export class PlanDraft {
   leaveOut(what: LeftOut['what'], path: string, detail: string | null, source?: number): void {
     this.add({ op: 'none', what, path, detail, source });
     this.report.add(what);
+    const reason = skipCountOf(what, detail);
+    if (reason !== undefined) this.report.add(reason);
     this.report.item(what, path, { detail });
   }
 

@@ -113,7 +113,9 @@ it('says why it leaves a value out, and warns if JSON breaks', async () => {
     ['/left/packed', 'skipped ENCODED'],
     ['/left/template', []],
   ]);
-  await carryOut(plan);
+  const reasons = { skipped: 4, skippedBinary: 1, skippedTextAbsent: 1, skippedEncoded: 1 };
+  for (const { counts } of [plan, await carryOut(plan)])
+    expect(Object.fromEntries(counts)).toMatchObject(reasons);
   await expectValues('/left', { ...kept, owned: 'old' });
 });
 

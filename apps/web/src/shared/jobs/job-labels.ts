@@ -7,6 +7,7 @@ import {
   type JobItem,
   type JobView,
   SELECTION_QUERY,
+  SKIP_COUNTS,
   writtenPaths,
 } from '@vivarium/contract';
 import { escapeInvisible, nameOf, parentOf } from '../path.ts';
@@ -14,7 +15,7 @@ import type { StatusLevel } from '../ui/notes/status.tsx';
 import type { TranslateJob } from './en.ts';
 import { en } from './en.ts';
 import { isPartial } from './outcome.ts';
-import { type Counts, isCount, isPreview, PLAN_WARNINGS } from './plan-counts.ts';
+import { type Counts, isCount, isPreview, PLAN_WARNINGS, sumOf } from './plan-counts.ts';
 
 export function jobTitle(job: JobView, t: TranslateJob): string {
   const own = ownTitle(job, t);
@@ -158,9 +159,12 @@ const IN_SENTENCES: readonly CountName[] = [
   ...PLAN_WARNINGS,
 ];
 
-/** Returns the counts that are above zero and have no sentence of their own. */
+/** Returns the counts that are above zero and have no sentence of their own. A skipped znode counts only under its reason. */
 export function reportedCounts(counts: Counts): Counts {
-  return counts.filter(([name, n]) => n > 0 && !isCount(name, ...IN_SENTENCES));
+  const explained = sumOf(counts, ...Object.values(SKIP_COUNTS));
+  return counts
+    .map(([name, n]): [string, number] => [name, isCount(name, 'skipped') ? n - explained : n])
+    .filter(([name, n]) => n > 0 && !isCount(name, ...IN_SENTENCES));
 }
 
 /** Whether a job is waiting for a second person's approval. */

@@ -123,8 +123,7 @@ function Far({ job }: { readonly job: JobView }) {
   const { done, total, perSecond, leftMs, startedAtMs, endedAtMs } = job;
   const tookMs = (endedAtMs ?? nowMs) - startedAtMs;
   const far = total === null ? t('so', { done }) : t('of', { done, total });
-  const end =
-    total === null || total === done ? t('processed', { done }) : t('processed.of', { done, total });
+  const end = total === null || total <= done ? t('processed', { done }) : t('processed.of', { done, total });
   return (
     <>
       {`· ${endedAtMs === null ? far : end}`}

@@ -1,11 +1,13 @@
-import type { JobView, SelectionMarks } from '@vivarium/contract';
+import { type JobView, type SelectionMarks, SKIP_COUNTS } from '@vivarium/contract';
 import { useState } from 'react';
 import { planReplace, replaceMutation } from '../api/jobs.ts';
+import { formatCount } from '../i18n/format.ts';
 import { escapeInvisible } from '../path.ts';
 import { Checkbox, Field } from '../ui/controls/field.tsx';
 import { useJobTexts } from './en.ts';
-import { countOf } from './job-labels.ts';
+import { countName, countOf, reportedCounts } from './job-labels.ts';
 import css from './plan.module.css';
+import { isCount } from './plan-counts.ts';
 import { PlanDialog } from './plan-dialog.tsx';
 import { titlePath } from './scope.ts';
 import { usePlanJob } from './use-plan-job.ts';
@@ -35,7 +37,12 @@ export function ReplaceDialog({ search, matchCase, marks, onClose, onDone }: Rep
   );
   const replacing = usePlanJob(preview, replaceMutation, {
     paths: [preview.plan?.path ?? search.path],
-    doneText: (job) => t('replace.done', { n: countOf(job, 'changed') }),
+    doneText: (job) => {
+      const skipped = reportedCounts(job.counts)
+        .filter(([name]) => isCount(name, 'skipped', ...Object.values(SKIP_COUNTS)))
+        .map(([name, n]) => `${formatCount(n)} ${countName(name, t, n)}`);
+      return `${t('replace.done', { n: countOf(job, 'changed') })} ${skipped.join(' · ')}`.trimEnd();
+    },
     onDone,
   });
   // The title stays while the next plan is made.

@@ -1,8 +1,8 @@
-import type { JobState, JobView } from '@vivarium/contract';
+import { type JobState, type JobView, SKIP_COUNTS } from '@vivarium/contract';
 import { expect, it } from 'vitest';
 import { translate } from '../../../src/shared/i18n/message.ts';
 import { en } from '../../../src/shared/jobs/en.ts';
-import { jobsHeading, jobTitle } from '../../../src/shared/jobs/job-labels.ts';
+import { countName, jobsHeading, jobTitle, reportedCounts } from '../../../src/shared/jobs/job-labels.ts';
 
 const job = (state: JobState, code?: string): JobView =>
   ({ state, fault: code === undefined ? null : { code, meaning: '', next: '' } }) as JobView;
@@ -30,3 +30,14 @@ it.each([
     expect(jobTitle({ kind, path: '/a/b', target, query } as JobView, translate(en))).toBe(title);
   },
 );
+
+it.each(Object.values(SKIP_COUNTS))('does not call a znode ephemeral that counts as %s', (reason) => {
+  const labelsOf = (skipped: number): string[] =>
+    reportedCounts([
+      ['skipped', skipped],
+      [reason, 3],
+    ]).map(([name, n]) => `${n} ${countName(name, translate(en), n)}`);
+  const own = expect.stringMatching(/^3 skipped \((?!ephemeral)/);
+  expect(labelsOf(3)).toEqual([own]);
+  expect(labelsOf(5)).toEqual(['2 skipped (ephemeral)', own]);
+});
