@@ -52,17 +52,19 @@ export async function followJob(
 
 /** Returns all rows of a finished preview. */
 export async function rowsOf(api: Transport, query: RouteQuery<'GET /api/jobs/plan'>): Promise<PlanRow[]> {
-  const rows: PlanRow[] = [];
-  for (let hasMore = true; hasMore;) {
-    const page = await api.get('GET /api/jobs/plan', {
-      ...query,
-      limit: ROWS_AT_ONCE,
-      from: String(rows.length),
-    });
-    rows.push(...page.rows);
+  return (await Array.fromAsync(rowPagesOf(api, query))).flat();
+}
+
+export async function* rowPagesOf(
+  api: Transport,
+  query: RouteQuery<'GET /api/jobs/plan'>,
+): AsyncGenerator<PlanRow[]> {
+  for (let from = 0, hasMore = true; hasMore;) {
+    const page = await api.get('GET /api/jobs/plan', { ...query, limit: ROWS_AT_ONCE, from: String(from) });
+    yield page.rows;
+    from += page.rows.length;
     hasMore = page.more;
   }
-  return rows;
 }
 
 export async function itemsOf(api: Transport, { id, items: stored }: JobView): Promise<JobItem[]> {

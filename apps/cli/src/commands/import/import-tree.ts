@@ -27,7 +27,7 @@ import {
 } from '@vivarium/server';
 import { type CommandApi, type CommandOptions, openApi, rethrow } from '../../client/command-api.ts';
 import { confirmByFlags } from '../../client/confirm-by-flags.ts';
-import { followJob, itemsOf, rowsOf } from '../../client/follow-job.ts';
+import { followJob, itemsOf, rowPagesOf } from '../../client/follow-job.ts';
 import { refusalOf } from '../../client/refusal.ts';
 import { undoCommand } from '../../client/undo-command.ts';
 import { checkUnlockReason, whileUnlocked } from '../../client/unlock.ts';
@@ -82,10 +82,12 @@ interface JobReport {
   readonly undoDirectory?: string | undefined;
 }
 
+type RowOutcome = { readonly [Key in 'op' | 'what' | 'detail' | 'isUncompared']: PlanRow[Key] };
+
 interface Preview {
   readonly job: JobView;
   readonly target: string;
-  readonly rows: readonly PlanRow[];
+  readonly rows: readonly RowOutcome[];
 }
 
 /** Imports a directory or a file through the routes that the page uses. @throws StartError, ConfigError */
@@ -133,8 +135,7 @@ async function planAndWrite(
   );
   for (const note of notes) print(`Note: ${note}`);
   const protecting = (path: string): string | null => protectingPrefix(guard.prefixes, path);
-  const planned = await makePreview(api, uploads, target, options);
-  const preview = { target, ...withConfirmedPath(planned, options.guard.confirm, protecting) };
+  const preview = { target, job: await makePreview(api, uploads, target, options), rows: [] as RowOutcome[] };
   const mayShow = ({ path }: PlanRow): boolean =>
     options.showsValues &&
     !api.isSecret(path) &&
@@ -142,8 +143,20 @@ async function planAndWrite(
       const place = placeBelow(target, format, root);
       return isWithin(path, place) && api.isSecret(movedPath(path, place, root));
     });
-  const rows = preview.rows.map((row) => reportRow(row, mayShow(row), sources[row.source ?? -1]?.path));
-  for (const line of [...rows.flatMap(rowLines), ...summaryLines(preview.job, options)]) print(line);
+  const rows: ReportRow[] = [];
+  const { id } = preview.job;
+  // The rows of a large plan would fill the heap with their excerpts and ACLs, so each page is reduced at once.
+  for await (const page of rowPagesOf(api, options.showsValues ? { id, whole: 'all' } : { id })) {
+    const confirmed = withConfirmedPath({ job: preview.job, rows: page }, options.guard.confirm, protecting);
+    preview.job = confirmed.job;
+    for (const row of confirmed.rows) {
+      const { op, what, detail, isUncompared, source } = row;
+      preview.rows.push({ op, what, detail, isUncompared });
+      rows.push(reportRow(row, mayShow(row), source === undefined ? undefined : sources[source]?.path));
+    }
+  }
+  for (const row of rows) for (const line of rowLines(row)) print(line);
+  for (const line of summaryLines(preview.job, options)) print(line);
   const report = { target, notes, counts: Object.fromEntries(preview.job.counts), rows, job: null };
   if (mode === 'check') return { outcome: checkOutcome(preview, uploads), ...report };
   const skippedBelow = rows.flatMap(({ path, warnings }) =>
@@ -215,7 +228,7 @@ async function makePreview(
   uploads: readonly UploadedSource[],
   target: string,
   options: ImportOptions,
-): Promise<Preview> {
+): Promise<JobView> {
   const [upload = '', ...overrides] = uploads.map((each) => each.upload);
   const body: ImportPlanBody = { upload, target, prune: options.prunes };
   // The team server may be of an earlier release, which rejects fields that it does not know.
@@ -227,8 +240,7 @@ async function makePreview(
   const job = await followJob(api, started.job, 'Planning', options);
   options.signal.throwIfAborted();
   if (job.fault !== null) throw new FaultError(job.fault);
-  const rows = await rowsOf(api, options.showsValues ? { id: job.id, whole: 'all' } : { id: job.id });
-  return { job, target, rows };
+  return job;
 }
 
 function summaryLines(preview: JobView, { prunes }: ImportOptions): string[] {

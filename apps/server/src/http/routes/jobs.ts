@@ -10,6 +10,7 @@ import { apiError, noRight } from '../../base/faults.ts';
 import type { Principal } from '../../base/principal.ts';
 import { containsDigest, containsMasked } from '../../read-jobs/export/export-tree.ts';
 import { zipContainsMasked } from '../../read-jobs/export/export-zip.ts';
+import { PACKED, streamStored } from '../../storage/files/packed-lines.ts';
 import type { SessionLogins } from '../../writes/acl/identity.ts';
 import { aclMayGrant, NO_LOGIN, provenIdentities } from '../../writes/acl/lock-out.ts';
 import type { Approvals } from '../../writes/approval/approvals.ts';
@@ -90,7 +91,9 @@ const jobReading = (deps: JobReadingDeps) =>
         .header('content-length', size)
         .header('content-disposition', attachmentOf(root, id, format))
         .header('content-security-policy', 'sandbox')
-        .send(createReadStream(path, { end: Math.max(0, size - 1) }));
+        .send(
+          path.endsWith(PACKED) ? streamStored(path) : createReadStream(path, { end: Math.max(0, size - 1) }),
+        );
     },
     'POST /api/jobs/cancel': async (request) => {
       const { principal, body } = request;

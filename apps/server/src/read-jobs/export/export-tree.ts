@@ -1,5 +1,4 @@
-import { createReadStream } from 'node:fs';
-import { open } from 'node:fs/promises';
+import { open, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import {
@@ -10,6 +9,7 @@ import {
   type TextExportedNode,
   type TextExportHead,
 } from '@vivarium/contract';
+import { PACKED, packIfLarge, streamStored } from '../../storage/files/packed-lines.ts';
 import type { MaskPredicate } from '../../tree/masked-tree.ts';
 import { statViewOf } from '../../tree/stat-view.ts';
 import { exportFileOf } from '../../writes/jobs/export-file.ts';
@@ -37,7 +37,9 @@ export async function exportTree(job: Job<'export'>, context: ReadJobContext): P
     if (missed.length < MISSED_MAX) missed.push([path, code]);
   };
   const chunks = await exportedNodes(job, context, (path) => miss(path, 'PROTECTED'));
-  const file = await open(join(context.jobs.folder(job.id), exportFileOf(job.spec)), 'w', 0o600);
+  const filePath = join(context.jobs.folder(job.id), exportFileOf(job.spec));
+  await rm(filePath + PACKED, { force: true });
+  const file = await open(filePath, 'w', 0o600);
   const writer = new ExportWriter(file);
   const flush = async (): Promise<void> => {
     await writer.flush();
@@ -71,7 +73,7 @@ export async function exportTree(job: Job<'export'>, context: ReadJobContext): P
       }
       job.advance(chunk.length);
     }
-    job.expect(job.counted('nodes'));
+    job.expect(job.view.done);
     const tail: ExportTail = { end: true, nodes: job.counted('nodes'), missed };
     if (isSelection(job.spec.body)) tail.isPartial = true;
     const patterns = excludePatternsOf(job.spec.body);
@@ -80,6 +82,7 @@ export async function exportTree(job: Job<'export'>, context: ReadJobContext): P
   } finally {
     await flush().finally(() => file.close());
   }
+  await packIfLarge(filePath, job.counted('nodes'));
 }
 
 /** Whether an export file contains a masked value. It does if the mask was set after the export. */
@@ -101,7 +104,7 @@ export async function containsDigest(file: string, ids: readonly string[]): Prom
 }
 
 async function hasLine(file: string, test: (line: string) => boolean): Promise<boolean> {
-  const input = createReadStream(file);
+  const input = streamStored(file);
   try {
     for await (const line of createInterface({ input })) if (test(line)) return true;
     return false;

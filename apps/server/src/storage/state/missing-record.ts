@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import type { FaultCode } from '@vivarium/contract';
 import { ENSEMBLES, ensembleFolder, hasCode, MISSING } from '@vivarium/platform';
 import { apiError, type FaultError } from '../../base/faults.ts';
+import { storedPathOf } from '../files/packed-lines.ts';
 import type { EnsembleStorage } from './ensemble-state.ts';
 
 /**
@@ -30,7 +31,7 @@ export function missingFrom(
     for (const name of foldersIn(join(dataDir, ENSEMBLES))) {
       const dir = ensembleFolder(dataDir, name);
       const roots = foldersIn(join(dir, 'roots')).map((root) => join(dir, 'roots', root));
-      const holds = (folder: string): boolean => existsSync(join(folder, kind, file));
+      const holds = (folder: string): boolean => existsSync(storedPathOf(join(folder, kind, file)));
       const about = name === state.name ? `${describe(name)}, with a different chroot` : describe(name);
       if ([dir, ...roots].filter((folder) => folder !== state.recordsDir).some(holds))
         return apiError('OTHER_ENSEMBLE', { about });

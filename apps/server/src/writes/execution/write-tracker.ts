@@ -18,7 +18,9 @@ export class WriteTracker<Write, T> {
   }
 
   /** The writes that must be sent, or sent again. */
-  get pending(): Write[] {
+  get pending(): readonly Write[] {
+    if (this.#results.size === 0) return this.#all;
+    if (this.#results.size === this.#all.length) return [];
     return this.#all.filter((write) => !this.#results.has(write));
   }
 

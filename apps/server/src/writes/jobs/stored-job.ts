@@ -101,7 +101,7 @@ export async function readStoredJob(dir: string): Promise<StoredJob | null> {
   const { path } = itemsFile(dir);
   if (view.endedAtMs !== null && view.items > 0 && (await endsEarly(path))) reportProblem(path, 'cut');
   if (view.fileBytes === null) return stored;
-  return wholeExport(dir, view).then(
+  return wholeExport(dir, view, true).then(
     () => stored,
     (error) => ({ ...stored, view: { ...view, fileBytes: null, fault: asFaultError(error).fault } }),
   );

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { mkdir, open, readdir, readFile, rm, stat } from 'node:fs/promises';
-import { basename, join } from 'node:path';
+import { join } from 'node:path';
 import type { Readable } from 'node:stream';
 import { fitsRequest, type ZooKeeper, ZooKeeperError } from '@vivarium/client';
 import {
@@ -13,7 +13,8 @@ import {
 import { makeFolder, nullIf, nullIfSystemError, rename } from '@vivarium/platform';
 import { apiError, badUpload, FaultError, tooLarge } from '../../base/faults.ts';
 import { diskFault } from '../../storage/files/disk-fault.ts';
-import { endsEarly, readOn } from '../../storage/files/whole-lines.ts';
+import { PACKED, packIfLarge, readStored, storedPathOf } from '../../storage/files/packed-lines.ts';
+import { endsEarly } from '../../storage/files/whole-lines.ts';
 import { convertApart } from '../transfer/convert-apart.ts';
 import { isLfsPointer, LFS_POINTER_BYTES_MAX } from '../transfer/git-files.ts';
 import type { UploadChoice } from '../transfer/parsed-node.ts';
@@ -29,6 +30,7 @@ const FINDINGS_REPORTED = 20;
 /** A chunk of nodes ends once their lines are this long. */
 const CHUNK_CHARS = 2_097_152;
 const ID = /^[a-z0-9-]{1,40}$/;
+const STORED = /\.jsonl(\.zst)?$/;
 /** Ends the id of an upload that has `maskedPaths`. A restart loses those, so it deletes the upload too. */
 const MASKED = '-masked';
 /** Ends the id of an upload by a user who may not write. These are retained separately, so they displace no others. */
@@ -76,11 +78,11 @@ export class UploadStore {
   ): Promise<UploadStore> {
     await mkdir(dir, { recursive: true, mode: 0o700 });
     // Remove partial files that were left because the server was killed while receiving or converting an upload.
-    const names = (await readdir(dir)).filter((name) => !name.endsWith('.jsonl') || name.includes(MASKED));
+    const names = (await readdir(dir)).filter((name) => !STORED.test(name) || name.includes(MASKED));
     await Promise.all(names.map((name) => rm(join(dir, name), { force: true })));
     // Reading reports a damaged file. An import of it is refused, so it need not stop the start.
     for (const name of await readdir(dir))
-      if (await endsEarly(join(dir, name)))
+      if (!name.endsWith(PACKED) && (await endsEarly(join(dir, name))))
         await checkedHead(join(dir, name)).catch(nullIf(FaultError)).catch(nullIfSystemError);
     return new UploadStore(dir, wallMs, missing);
   }
@@ -119,6 +121,9 @@ export class UploadStore {
         ...facts
       } = conversion;
       const failures = await this.failures(id);
+      const head = await storedHead(this.#path(id));
+      await packIfLarge(this.#path(id), conversion.nodes);
+      this.#checked = head && { stamp: await stampOf(this.#path(id)), head };
       if (masked !== undefined) this.maskedPaths.set(id, masked);
       await this.#makeRoom(isByViewer);
       const findings = [...notes, ...failures].slice(0, FINDINGS_REPORTED);
@@ -155,7 +160,7 @@ export class UploadStore {
     let lines: UploadLine[] = [];
     let chars = 0;
     let isHead = true;
-    for await (const { bytes } of readOn(this.#path(id))) {
+    for await (const { bytes } of readStored(this.#path(id))) {
       for (const line of bytes.toString('utf8').split('\n')) {
         if (line === '' || isHead) {
           isHead = false;
@@ -192,9 +197,6 @@ export class UploadStore {
     try {
       const head = await this.convert(from, draft, choice, id.endsWith(VIEWER));
       await rename(draft, this.#path(id));
-      const stamp = await stampOf(this.#path(id));
-      const stored = await storedHead(this.#path(id));
-      this.#checked = stored && { stamp, head: stored };
       return head;
     } finally {
       await rm(draft, { force: true });
@@ -218,12 +220,12 @@ export class UploadStore {
   }
 
   #path(id: string): string {
-    return join(this.#dir, `${id}.jsonl`);
+    return storedPathOf(join(this.#dir, `${id}.jsonl`));
   }
 
   async #makeRoom(isByViewer: boolean): Promise<void> {
     const names = (await readdir(this.#dir)).filter(
-      (name) => name.endsWith('.jsonl') && name.includes(VIEWER) === isByViewer,
+      (name) => STORED.test(name) && name.includes(VIEWER) === isByViewer,
     );
     const timed = await Promise.all(
       names.map(async (name) => {
@@ -235,7 +237,7 @@ export class UploadStore {
     timed.sort((a, b) => b.atMs - a.atMs);
     for (const { name } of timed.slice(RETAINED_UPLOADS_MAX)) {
       for (const byId of [this.origins, this.withAcls, this.deletions, this.maskedPaths])
-        byId.delete(basename(name, '.jsonl'));
+        byId.delete(name.replace(STORED, ''));
       await rm(join(this.#dir, name), { force: true });
     }
   }

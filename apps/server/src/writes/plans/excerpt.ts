@@ -51,12 +51,10 @@ export function showNew(stored: string | null, at: number, isMasked: boolean, is
   if (isMasked && !isFromFile) return value;
   const lineBreak = finalLineBreakOf(data);
   const isMarked = BYTE_ORDER_MARKS.some((mark) => mark.every((byte, index) => data[index] === byte));
-  return {
-    ...value,
-    ...(isMarked && { hasByteOrderMark: true }),
-    ...(lineBreak !== undefined && { lineBreak }),
-    ...(stored === null && !isMasked && { isNull: true }),
-  };
+  if (isMarked) value.hasByteOrderMark = true;
+  if (lineBreak !== undefined) value.lineBreak = lineBreak;
+  if (stored === null && !isMasked) value.isNull = true;
+  return value;
 }
 
 function show(bytes: number, at: number, excerpt: Uint8Array | null): PlanValue {
@@ -67,6 +65,7 @@ function show(bytes: number, at: number, excerpt: Uint8Array | null): PlanValue 
 }
 
 function excerptOf(data: Uint8Array, at: number): Uint8Array {
+  if (at === 0 && data.length <= EXCERPT_BYTES) return data;
   return data.subarray(at, characterStart(data, at + EXCERPT_BYTES));
 }
 

@@ -1,20 +1,18 @@
 import { createHash } from 'node:crypto';
-import { createReadStream } from 'node:fs';
 import { copyFile, type FileHandle, link, open, rm, stat } from 'node:fs/promises';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import type { PlanCount } from '@vivarium/contract';
 import { MISSING, makeFolder, nullIf } from '@vivarium/platform';
 import Type, { type Static } from 'typebox';
 import { apiError } from '../../base/faults.ts';
 import { reportProblem } from '../../storage/files/data-file.ts';
 import { JsonFile } from '../../storage/files/json-file.ts';
-import { readOn } from '../../storage/files/whole-lines.ts';
+import { PACKED, packIfLarge, readStored, storedPathOf } from '../../storage/files/packed-lines.ts';
 import type { PlannedStep } from './step.ts';
 
 const STEPS_FILE = 'steps.jsonl';
 /** Most bytes that the steps of ended jobs may use together. */
 const RETAINED_BYTES_MAX = 536_870_912;
-const READ_BYTES = 524_288;
 const WRITE_CHARS = 524_288;
 
 const summary = Type.Object({
@@ -65,6 +63,7 @@ export class PlanWriter {
   async complete(facts: Omit<PlanSummary, 'sha256'>): Promise<StoredPlan> {
     await this.#file.datasync();
     await this.#file.close();
+    await packIfLarge(join(this.#dir, STEPS_FILE), facts.znodes + (facts.checks ?? 0));
     const whole = { ...facts, sha256: this.#hash.digest('hex') };
     await summaryFile(this.#dir).write(whole);
     return new StoredPlan(this.#dir, whole);
@@ -82,7 +81,7 @@ export class StoredPlan {
   readonly #path: string;
 
   constructor(dir: string, summary: PlanSummary) {
-    this.#path = join(dir, STEPS_FILE);
+    this.#path = stepsPathIn(dir);
     this.summary = summary;
   }
 
@@ -106,14 +105,17 @@ export class StoredPlan {
   /** Checks that no step is missing or changed. @throws FILE_DAMAGED */
   async verify(): Promise<void> {
     const hash = createHash('sha256');
-    for await (const chunk of createReadStream(this.#path, { highWaterMark: READ_BYTES })) hash.update(chunk);
+    for await (const { bytes } of readStored(this.#path)) hash.update(bytes);
     if (hash.digest('hex') !== this.summary.sha256) throw reportProblem(this.#path, 'damaged').refusal;
   }
 
-  /** Returns the steps as JSON texts, for a reader that parses only some of them with `parse`. */
-  async *lines(): AsyncGenerator<string[]> {
-    for await (const { bytes } of readOn(this.#path))
-      yield bytes.toString('utf8').split('\n').filter(Boolean);
+  /**
+   * Returns the steps as JSON texts, for a reader that parses only some of them with `parse`.
+   * @param skips is asked before each chunk of lines is decoded
+   */
+  async *lines(skips?: (bytes: Buffer) => boolean): AsyncGenerator<string[]> {
+    for await (const { bytes } of readStored(this.#path))
+      if (skips?.(bytes) !== true) yield bytes.toString('utf8').split('\n').filter(Boolean);
   }
 
   /** @throws FILE_DAMAGED */
@@ -132,7 +134,7 @@ export class StoredPlan {
   /** Gives another job this plan, so that it keeps it when the preview is deleted. */
   async shareWith(dir: string): Promise<StoredPlan> {
     await clear(dir);
-    const path = join(dir, STEPS_FILE);
+    const path = join(dir, basename(this.#path));
     // File systems without hard links answer with various codes. Any other problem makes the copy fail too.
     await link(this.#path, path).catch(() => copyFile(this.#path, path));
     await summaryFile(dir).write(this.summary);
@@ -145,16 +147,21 @@ export async function prunePlans(dirs: readonly string[]): Promise<void> {
   const sizes = await Promise.all(dirs.map(sizeOf));
   let bytes = 0;
   for (const [index, dir] of dirs.entries()) {
-    if (bytes > RETAINED_BYTES_MAX) await rm(join(dir, STEPS_FILE), { force: true });
+    if (bytes > RETAINED_BYTES_MAX) await rm(stepsPathIn(dir), { force: true });
     bytes += sizes[index] ?? 0;
   }
 }
 
+function stepsPathIn(dir: string): string {
+  return storedPathOf(join(dir, STEPS_FILE));
+}
+
 async function sizeOf(dir: string): Promise<number | null> {
-  return (await stat(join(dir, STEPS_FILE)).catch(nullIf(...MISSING)))?.size ?? null;
+  return (await stat(stepsPathIn(dir)).catch(nullIf(...MISSING)))?.size ?? null;
 }
 
 async function clear(dir: string): Promise<void> {
   await makeFolder(dir);
-  for (const path of [summaryFile(dir).path, join(dir, STEPS_FILE)]) await rm(path, { force: true });
+  const steps = join(dir, STEPS_FILE);
+  for (const path of [summaryFile(dir).path, steps, steps + PACKED]) await rm(path, { force: true });
 }

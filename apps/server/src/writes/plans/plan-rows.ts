@@ -16,6 +16,7 @@ import type { ExpectedStat, PlannedStep } from './step.ts';
 
 /** Marks the line of a check, which is no row. No path or value can contain it, because JSON escapes their quotes. */
 const CHECK = '"isCheck":true';
+const NEWLINE = 0x0a;
 /** A page ends once its whole values have this many characters. */
 const WHOLE_CHARS_MAX = 1_048_576;
 
@@ -33,7 +34,13 @@ export async function planRows(
   const rows: PlanRow[] = [];
   const isFromFiles = spec.kind === 'importPlan' && isFolderFormat(spec.query);
   let [seen, chars] = [0, 0];
-  for await (const lines of plan.lines())
+  const isEarlierPage = (bytes: Buffer): boolean => {
+    if (only !== undefined || seen >= from || bytes.includes(CHECK)) return false;
+    const after = seen + countLines(bytes);
+    if (after <= from) seen = after;
+    return after <= from;
+  };
+  for await (const lines of plan.lines(isEarlierPage))
     for (const line of lines) {
       if (line.includes(CHECK)) continue;
       // Without a filter each other line is a row, so the lines of earlier pages need not be parsed.
@@ -53,15 +60,19 @@ export async function planRows(
       );
       const whole = query.whole && facts.data?.after.isMasked === false ? valuesOf(step, query) : undefined;
       if (whole) chars += whole.before.length + whole.after.length;
-      rows.push({
-        ...rowOf(spec, step),
-        ...(whole && { whole }),
-        ...(step.source !== undefined && { source: step.source }),
-        warnings: [...(step.warnings ?? [])],
-        ...facts,
-      });
+      // Spreading the parts is several times slower, which the report of a large import notices.
+      const row: PlanRow = Object.assign(rowOf(spec, step), { warnings: [...(step.warnings ?? [])] }, facts);
+      if (whole) row.whole = whole;
+      if (step.source !== undefined) row.source = step.source;
+      rows.push(row);
     }
   return { from, rows, more: false };
+}
+
+function countLines(bytes: Buffer): number {
+  let count = 0;
+  for (let at = bytes.indexOf(NEWLINE); at >= 0; at = bytes.indexOf(NEWLINE, at + 1)) count += 1;
+  return count;
 }
 
 function valuesOf(step: PlannedStep, { whole }: PlanRowsQuery): PlanRow['whole'] {

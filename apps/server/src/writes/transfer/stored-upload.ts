@@ -1,6 +1,6 @@
 import { parseObject } from '@vivarium/base';
 import { reportProblem } from '../../storage/files/data-file.ts';
-import { readOn } from '../../storage/files/whole-lines.ts';
+import { readStored } from '../../storage/files/packed-lines.ts';
 import { headOf, type UploadHead } from './upload-head.ts';
 
 /**
@@ -12,7 +12,7 @@ import { headOf, type UploadHead } from './upload-head.ts';
 export async function checkedHead(path: string): Promise<UploadHead | null> {
   let head: UploadHead | null = null;
   let nodes = 0;
-  for await (const { from, bytes } of readOn(path)) {
+  for await (const { from, bytes } of readStored(path)) {
     // Only the head needs its text. The other lines have the same structure in Latin-1, which decodes much faster.
     const lines = bytes.toString(from === 0 ? 'utf8' : 'latin1').split('\n');
     if (from === 0) head = headOf(path, lines.shift() ?? '');
@@ -30,7 +30,7 @@ export async function checkedHead(path: string): Promise<UploadHead | null> {
 
 /** Like `checkedHead`, but reads only the header. */
 export async function storedHead(path: string): Promise<UploadHead | null> {
-  for await (const { bytes } of readOn(path))
+  for await (const { bytes } of readStored(path))
     return headOf(path, bytes.toString('utf8', 0, bytes.indexOf('\n')));
   return null;
 }
