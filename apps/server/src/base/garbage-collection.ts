@@ -51,6 +51,12 @@ const RELEASE_AFTER_MS = 1_000;
 const RELEASED_HEAP_MAX = 268_435_456;
 
 const jobs = { running: 0, isReleaseDue: false, timer: undefined as NodeJS.Timeout | undefined };
+let isMemoryKept = false;
+
+/** Turns off the release of memory after jobs. A command would only be delayed by it, because its process ends soon. */
+export function keepJobMemory(): void {
+  isMemoryKept = true;
+}
 
 /**
  * Notes the start of a job, and returns the function to call at its end. Once a large job has ended and no other is
@@ -70,7 +76,7 @@ export function trackJobMemory(): (znodes: number) => void {
 
 function releaseMemory(): void {
   jobs.isReleaseDue = false;
-  if (getHeapStatistics().used_heap_size > RELEASED_HEAP_MAX) return;
+  if (isMemoryKept || getHeapStatistics().used_heap_size > RELEASED_HEAP_MAX) return;
   if (isTunedByUser(process.execArgv, process.env.NODE_OPTIONS)) return;
   // Only contexts that are created while the flag is set have the function. This flavor also shrinks the heap.
   setFlagsFromString('--expose-gc');

@@ -7,6 +7,7 @@ import type { CloseStack } from '@vivarium/platform';
 import { terminalAuthor } from '../auth/login/change-authors.ts';
 import { NO_BACKUPS } from '../backups/backup-settings.ts';
 import type { Author } from '../base/author.ts';
+import { keepJobMemory } from '../base/garbage-collection.ts';
 import { RIGHTS } from '../base/principal.ts';
 import { AddedEnsembles } from '../connections/added-ensembles.ts';
 import type { ConnectionHost } from '../connections/connection-host.ts';
@@ -66,6 +67,7 @@ export async function openInProcess(
   options: InProcessOptions,
   stack: CloseStack,
 ) {
+  keepJobMemory();
   const parts = await connect(external, options, stack);
   const { core } = parts;
   const author: Author = { ...terminalAuthor(), rights: RIGHTS };

@@ -29,9 +29,11 @@ export async function makePlan(job: Job, context: JobContext, planner: Planner):
   const writer = await PlanWriter.open(jobs.folder(job.id));
   try {
     const sizes = new StepSizes(context.chroot);
-    const draft = new PlanDraft(report, async (steps) =>
-      writer.append(await withSizeWarnings({ job, context, report, sizes }, steps)),
-    );
+    const draft = new PlanDraft(report, async (steps) => {
+      // Below a missing znode, a planner has no reads that would notice a cancel.
+      job.signal.throwIfAborted();
+      await writer.append(await withSizeWarnings({ job, context, report, sizes }, steps));
+    });
     await planner({ job, context, draft });
     await draft.finish();
     if (mayPrune(job.spec) && report.counted('delete') > 0 && report.counted('undoable') === 0)
