@@ -45,8 +45,8 @@ export function limitHeapGrowth(): void {
 /** A job is large from this number of znodes, or if the process grows by this much while it runs, bytes. */
 export const LARGE_JOB_ZNODES = 2_000;
 const LARGE_JOB_BYTES = 67_108_864;
-/** The next job of a script, or the one after a preview, would only take the memory again. */
-const RELEASE_AFTER_MS = 1_000;
+/** The next job would only take the memory again. One usually follows a job that reads, such as a preview. */
+const RELEASE_AFTER_MS = { writes: 1_000, reads: 20_000 };
 /** Collecting a larger heap at once would stop the monitoring for too long, bytes. */
 const RELEASED_HEAP_MAX = 268_435_456;
 
@@ -62,7 +62,7 @@ export function keepJobMemory(): void {
  * Notes the start of a job, and returns the function to call at its end. Once a large job has ended and no other is
  * running, their memory goes back to the operating system. V8 would keep it for as long as the process stays a little busy.
  */
-export function trackJobMemory(): (znodes: number) => void {
+export function trackJobMemory(kind: keyof typeof RELEASE_AFTER_MS): (znodes: number) => void {
   const before = process.memoryUsage.rss();
   jobs.running += 1;
   clearTimeout(jobs.timer);
@@ -70,7 +70,7 @@ export function trackJobMemory(): (znodes: number) => void {
     jobs.running -= 1;
     jobs.isReleaseDue ||= znodes >= LARGE_JOB_ZNODES || process.memoryUsage.rss() - before >= LARGE_JOB_BYTES;
     if (jobs.isReleaseDue && jobs.running === 0)
-      jobs.timer = setTimeout(releaseMemory, RELEASE_AFTER_MS).unref();
+      jobs.timer = setTimeout(releaseMemory, RELEASE_AFTER_MS[kind]).unref();
   };
 }
 

@@ -28,7 +28,7 @@ it('shrinks the heap after a large job, but not while another job runs', () => {
     const { trackJobMemory, LARGE_JOB_ZNODES } = await import(${JSON.stringify(module)});
     const { mock } = await import('node:test');
     mock.timers.enable({ apis: ['setTimeout'] });
-    const [endLarge, endSmall] = [trackJobMemory(), trackJobMemory()];
+    const [endLarge, endSmall] = [trackJobMemory('writes'), trackJobMemory('writes')];
     let kept = Array.from({ length: 1e6 }, (_, n) => ({ n }));
     kept = null;
     const heaps = [() => endLarge(LARGE_JOB_ZNODES), () => endSmall(1)].map((end) => {

@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { mkdir, readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import {
+  isReadOnlyJob,
   JOB_ITEMS_PAGE,
   JOBS_KEPT,
   type JobItem,
@@ -280,7 +281,7 @@ export class JobRunner {
       record = await this.#record(job);
       await stored;
       await this.#options.checks?.admit(job);
-      const noteEnd = trackJobMemory();
+      const noteEnd = trackJobMemory(isReadOnlyJob(job.spec.kind) ? 'reads' : 'writes');
       await handler(job).finally(() => noteEnd(job.view.done));
       job.end(null);
     } catch (error) {
