@@ -2,15 +2,16 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { ZooKeeper } from '@vivarium/client';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { startStandalone, temporaryFolder } from '../../server/test/connections/desktop.ts';
 import { undoCommand } from '../src/client/undo-command.ts';
 import { namingOf } from '../src/flags/target-flags.ts';
 import { start } from './in-terminal.ts';
+import { writeFiles } from './transfer/terminal.ts';
 
-/** Starts a server that allows only `srvr`, as ZooKeeper does by default. */
-async function stockServer() {
-  const server = await startStandalone('app');
+/** Starts a server that by default allows only `srvr`, as ZooKeeper does. */
+async function stockServer(settings: Readonly<Record<string, string>> = {}) {
+  const server = await startStandalone('app', 0, settings);
   const zk = new ZooKeeper(server.address);
   onTestFinished(() => zk.close());
   const data = join(await temporaryFolder(), 'data');
@@ -72,8 +73,31 @@ it('locks says that its search was partial if a parent is too wide or unreadable
 });
 
 it('an interrupted measurement of the load does not exit with 0', async () => {
+  const { vivarium } = await stockServer({ '4lw.commands.whitelist': '*' });
+  const { terminal, interrupt } = vivarium('clients', '--sort', 'load');
+  const progress = vi.spyOn(terminal, 'showProgress');
+  await expect.poll(() => progress).toHaveBeenCalledWith(expect.stringContaining('Measuring'));
+  expect(await interrupt()).toEqual({ code: 1, stdout: '', stderr: expect.stringContaining('interrupted') });
+});
+
+it('status rejects a repeated --safe-to-stop instead of checking only the last member', async () => {
+  const { server, vivarium } = await stockServer();
+  expect(await vivarium('status', '--safe-to-stop', 'zk1', '--safe-to-stop', server.address).ended).toEqual({
+    code: 3,
+    stdout: '',
+    stderr: expect.stringContaining('only one member'),
+  });
+});
+
+it('undo asks for the znode that contains all writes, including the unlisted ones', async () => {
   const { vivarium } = await stockServer();
-  expect(await vivarium('clients', '--sort', 'load').interrupt()).toMatchObject({ code: 1, stdout: '' });
+  const many = Array.from({ length: 110 }, (_, index) => [`a/${index}`, '']);
+  const source = writeFiles(await temporaryFolder(), Object.fromEntries(many));
+  const { job } = JSON.parse(
+    (await vivarium('import', source, '--target', '/app/new', '--write', '--json').ended).stdout,
+  );
+  const { code, stdout, stderr } = await vivarium('undo', job.undo).ended;
+  expect([code, stdout + stderr]).toEqual([1, expect.stringContaining('type new and')]);
 });
 
 it('the undo command quotes its arguments, and contains no password', { tags: ['needs-posix'] }, () => {

@@ -30,6 +30,7 @@ export function start([name = '', ...args]: readonly string[], env: Streams['env
   const terminal = new TestTerminal(streams as unknown as Streams);
   const ended = runCommand(name, COMMANDS[name]!, args, terminal).then((code) => ({ code, ...printed }));
   return {
+    terminal,
     printed,
     ended,
     /** Presses Ctrl+C. */

@@ -3,9 +3,11 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ZooKeeper } from '@vivarium/client';
+import type { StatusReport } from '@vivarium/contract';
 import { hex64 } from '@vivarium/jute';
 import { type Dashboard, startDashboard } from '@vivarium/server';
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { Desktop } from '../../server/test/connections/desktop.ts';
 import { serveFile } from '../../server/test/main/team/team-server.ts';
 import { start } from './in-terminal.ts';
 import { writeFiles } from './transfer/terminal.ts';
@@ -229,6 +231,24 @@ it.each(Object.entries(QUESTIONS))(
     expect(await question.ask('team')).toEqual(direct);
   },
 );
+
+it('status --safe-to-stop exits with 0 through a team server while all three voters are in sync', async () => {
+  const desktop = await Desktop.start({ size: { voters: 3, observers: 0 } });
+  const report = () => desktop.ask<StatusReport>('/ensemble/status');
+  await expect.poll(async () => (await report()).state).toBe('serving');
+  const { members } = await report();
+  const team = await serveFile(YAML.replace('MEMBER', `"${members.map(({ name }) => name).join()}"`), [
+    'ops',
+    'guest',
+  ]);
+  onTestFinished(() => team.close());
+  const follower = members.find(({ mode }) => mode === 'follower')!.name;
+  const { code, stdout } = await start(
+    ['status', '--safe-to-stop', follower, '--wait', '20s', '--url', team.url, '--ensemble', 'test'],
+    { VIVARIUM_TOKEN: team.tokenOf('guest') },
+  ).ended;
+  expect([code, stdout]).toEqual([0, expect.stringContaining(`Safe to stop ${follower}? Yes\n`)]);
+});
 
 it('clients --sort load puts the busiest client first in all three ways', async () => {
   const reading = setInterval(() => void waiter.exists('/locks'), 20);

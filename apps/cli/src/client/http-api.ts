@@ -17,6 +17,10 @@ const RESPONSE_MS = 660_000;
 const READ_MS = 120_000;
 const TRANSIENT_STATUS: readonly number[] = [429, 502, 503, 504];
 
+/** Whether a request may write, or is about a job. The session list is read with a POST. */
+const hasResult = (key: string): boolean =>
+  key.startsWith('GET') ? key.includes('/jobs/') : key !== 'POST /api/sessions/page';
+
 /**
  * Calls the routes of an ensemble on a team server, or on a running `vivarium up`. A request that writes is never repeated.
  * @param stop ends reads, except those with which an interrupted command finds out what its job has changed
@@ -29,8 +33,6 @@ export function httpApi(
 ): Transport {
   const closed = new AbortController();
   stack?.defer(() => closed.abort());
-  const check =
-    local === undefined ? 'Check --url' : `Check that "vivarium up" is running on ${local.dataDir}`;
   const stopOf = (key: string): AbortSignal =>
     stop !== undefined && key.startsWith('GET') && !key.includes('/jobs/')
       ? AbortSignal.any([stop, closed.signal])
@@ -38,6 +40,11 @@ export function httpApi(
   const base = url.origin + url.pathname.replace(/\/+$/, '');
   const name = encodeURIComponent(ensemble);
   let hasResponded = false;
+  const adviceFor = (key: string): string => {
+    if (hasResponded && hasResult(key)) return `Check ${base}/c/${name}/jobs for the result`;
+    if (local !== undefined) return `Check that "vivarium up" is running on ${local.dataDir}`;
+    return hasResponded ? 'Check that the server is running and reachable' : 'Check --url';
+  };
   const attempt = (key: string, query: object, init: RequestInit): Promise<Response | Error> => {
     const [method = '', path = ''] = key.split(' /api');
     const address = new URL(`${base}/api${path.startsWith('/server/') ? '' : `/c/${name}`}${path}`);
@@ -64,8 +71,7 @@ export function httpApi(
       }
       if (isLost) {
         const { message } = (response.cause ?? response) as Error;
-        const advice = hasResponded ? `Check ${base}/c/${name}/jobs for the result` : check;
-        throw new StartError(`no response from ${base}: ${message}. ${advice}`);
+        throw new StartError(`no response from ${base}: ${message}. ${adviceFor(key)}`);
       }
       const isFirst = !hasResponded;
       hasResponded = true;

@@ -26,12 +26,19 @@ export interface Standalone {
 }
 
 /** Starts a server for the running test, with the znode `/NAME`. */
-export async function startStandalone(name: string, wantedPort = 0): Promise<Standalone> {
+export async function startStandalone(
+  name: string,
+  wantedPort = 0,
+  settings: Readonly<Record<string, string>> = {},
+): Promise<Standalone> {
   const dataDir = await temporaryFolder();
   const start = (port: number) =>
-    startServer(zooConfigFrom({ dataDir, clientPortAddress: '127.0.0.1', clientPort: String(port) }), {
-      logger: lineLogger(() => undefined),
-    });
+    startServer(
+      zooConfigFrom({ ...settings, dataDir, clientPortAddress: '127.0.0.1', clientPort: String(port) }),
+      {
+        logger: lineLogger(() => undefined),
+      },
+    );
   let server = await start(wantedPort);
   onTestFinished(() => server.stop());
   const port = server.clientPort as number;

@@ -25,7 +25,7 @@ export const UNDO_EN = {
   'values.noAfter': 'The value written by this change was not stored.',
 } satisfies Catalogue;
 
-/** Those of them that also describe jobs. */
+/** The undo warnings that the Jobs page also shows. */
 export const UNDO_JOB_EN = {
   'says.undoLost': ({ n }) =>
     `This undo is incomplete because its record is corrupt and is missing at least ${plural(Number(n), 'step', 'steps')}. Restore the rest from the history, a backup, or an export.`,

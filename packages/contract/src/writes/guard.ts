@@ -214,6 +214,8 @@ export type CounterPlan = Static<typeof counterPlan>;
 export const undoView = Type.Object(
   {
     id: Type.String(),
+    /** The common ancestor of all writes, including those that `steps` does not list. */
+    path: znodePath,
     writes: Type.Integer(),
     /** Number of znodes that come back as persistent ones, but may have been containers or TTL nodes; absent if 0. */
     kindUnknown: Type.Optional(Type.Integer()),

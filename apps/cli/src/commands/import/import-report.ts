@@ -4,6 +4,7 @@ import {
   type FaultCode,
   findingMeaning,
   type JobItem,
+  type JobView,
   type PlanRow,
   type PlanValue,
   type PlanWarning,
@@ -11,6 +12,7 @@ import {
 } from '@vivarium/contract';
 import { edgeNotes, reasonOf, WARNINGS } from '@vivarium/server';
 import { type Bytes, contentOf, diffSections, isText, utf8 } from '@vivarium/values';
+import { refusalOf } from '../../client/refusal.ts';
 
 /** A row of a plan as `vivarium import` prints it. It has a value only in `diff`. */
 export interface ReportRow {
@@ -48,6 +50,13 @@ export function differenceOf(item: JobItem): ReportRow[] {
   return op === undefined ? [] : [{ op, path: item.path, warnings: [], reason }];
 }
 
+/** Says why a job has not ended well; null if it has. */
+export function endingOf({ state, fault, rejectedBy }: JobView, kind: 'import' | 'undo'): string | null {
+  if (rejectedBy !== undefined) return `${rejectedBy} rejected the ${kind}.`;
+  if (fault !== null) return fault.code === 'TARGET_CHANGED' ? refusalOf(fault).message : fault.meaning;
+  return state === 'done' ? null : `The ${kind} was ${state === 'cancelled' ? 'canceled' : state}.`;
+}
+
 /** @param mayShow whether the row gets a `diff` */
 export function reportRow(row: PlanRow, mayShow: boolean, source?: string): ReportRow {
   const { op, path, data, what = '', warnings, isUncompared } = row;
@@ -74,17 +83,19 @@ function diffOf({ data, whole }: PlanRow): string[] | undefined {
   const before = whole ? textOf(whole.before) : excerptOf(data.before);
   const after = whole ? textOf(whole.after) : excerptOf(data.after);
   if (before === null || after === null) return undefined;
-  // A final line break is no line of its own, unless it is what differs.
-  const isAlike = before === '' || before.endsWith('\n') === after.endsWith('\n');
-  const trimmed = (text: string): string => (isAlike ? text.replace(/\n$/, '') : text);
-  const { lineBreak } = data.after;
-  const shown =
-    isAlike || !lineBreak ? trimmed(after) : after.replace(lineBreak, JSON.stringify(lineBreak).slice(1, -1));
-  return diffLines(trimmed(before), shown);
+  return diffLines(before, after, data.after.lineBreak);
 }
 
-export function diffLines(before: string, after: string): string[] {
-  return diffSections(before, after)
+/**
+ * A final line break is no line of its own, unless it is what differs.
+ * @param lineBreak the line break that ends a one-line `after`, which is then shown as an escape
+ */
+export function diffLines(before: string, after: string, lineBreak?: PlanValue['lineBreak']): string[] {
+  const isAlike = before === '' || after === '' || before.endsWith('\n') === after.endsWith('\n');
+  const trimmed = (text: string): string => (isAlike ? text.replace(/\n$/, '') : text);
+  const shown =
+    isAlike || !lineBreak ? trimmed(after) : after.replace(lineBreak, JSON.stringify(lineBreak).slice(1, -1));
+  return diffSections(trimmed(before), shown)
     .filter(({ isFolded }) => !isFolded)
     .flatMap(({ rows }, index) => [
       ...(index === 0 ? [] : ['…']),

@@ -31,7 +31,7 @@ import { followJob, itemsOf, rowPagesOf } from '../../client/follow-job.ts';
 import { refusalOf } from '../../client/refusal.ts';
 import { undoCommand } from '../../client/undo-command.ts';
 import { checkUnlockReason, whileUnlocked } from '../../client/unlock.ts';
-import { differenceOf, type ReportRow, reportRow, rowLines } from './import-report.ts';
+import { differenceOf, endingOf, type ReportRow, reportRow, rowLines } from './import-report.ts';
 import { type ImportSource, readSource } from './read-source.ts';
 import { type SourceReading, type UploadedSource, uploadSources } from './upload-sources.ts';
 
@@ -303,7 +303,7 @@ function write(api: CommandApi, preview: Preview, options: ImportOptions): Promi
 
 async function reportJob(api: CommandApi, job: JobView, options: ImportOptions): Promise<JobReport> {
   const { print, notify } = options;
-  const { id, state, fault, rejectedBy, undo } = job;
+  const { id, state, fault, undo } = job;
   const items = state === 'done' && fault === null ? [] : await itemsOf(api, job);
   const rows = items.flatMap(differenceOf);
   const failed = rows.map(({ path, reason = '' }) => ({ path, reason }));
@@ -316,9 +316,8 @@ async function reportJob(api: CommandApi, job: JobView, options: ImportOptions):
     notify(
       `The job has ${count(job.itemsFound - items.length)} more results than it can list. To see all remaining differences, use --dry-run.`,
     );
-  if (rejectedBy !== undefined) notify(`${rejectedBy} rejected the import.`);
-  else if (fault !== null) notify(fault.code === 'TARGET_CHANGED' ? refusalOf(fault).message : fault.meaning);
-  else if (state !== 'done') notify(`The import was ${state === 'cancelled' ? 'canceled' : state}.`);
+  const ending = endingOf(job, 'import');
+  if (ending !== null) notify(ending);
   const undoDirectory = undo === null ? undefined : (dataDirOf(options) ?? undefined);
   if (undoDirectory !== undefined)
     print(

@@ -17,6 +17,7 @@ import { targetOf } from '../../flags/target-flags.ts';
 import { UsageError } from '../../flags/usage-error.ts';
 import type { Cell } from '../../terminal/table.ts';
 import type { Terminal } from '../../terminal/terminal.ts';
+import { timeOf } from '../../terminal/time.ts';
 import type { FLAGS } from './command.ts';
 
 const PARTIAL = 3;
@@ -99,8 +100,6 @@ function lineOf({ facts }: RecipeView) {
     return { holders: facts.leader ? [facts.leader] : [], waiters: facts.candidates, total: facts.total };
   return facts.kind === 'lock' ? facts : { holders: [], waiters: [], total: 0 };
 }
-
-const timeOf = (ms: number): string => new Date(ms).toISOString();
 
 function rowOf(recipe: RecipeView, describe: (each: RecipeParticipant) => Participant) {
   const { path, facts, confidence } = recipe;

@@ -1,5 +1,6 @@
 import { enEnsembleMessages, enHistoryMessages, translate } from '@vivarium/base';
 import type { HistoryRow, ModeChange, StatusChanges } from '@vivarium/contract';
+import { timeOf } from '../../terminal/time.ts';
 
 const t = translate({ ...enEnsembleMessages, ...enHistoryMessages });
 
@@ -50,8 +51,6 @@ export class ChangeLines {
     return [...withdrawn, ...rows.filter((row) => !isSame(row, printed.get(row.id)))];
   }
 }
-
-export const timeOf = (atMs: number): string => new Date(atMs).toISOString();
 
 export function textOf(line: ChangeLine): string {
   if (line.type === 'mode') return `${line.member}  ${line.text}`;

@@ -7,8 +7,10 @@ export const FLAGS = {
   watch: { help: 'print each change of mode, each election and each write downtime, until Ctrl+C' },
   'safe-to-stop': {
     value: 'MEMBER',
+    // Otherwise the last one would win, and a script would take its answer for that of all members.
+    multiple: true,
     parse: (text: string) => (/^.{1,300}$/.test(text) ? text : wrong('must name a member')),
-    help: 'check whether stopping this member keeps the quorum; MEMBER is a name, address, host or server ID',
+    help: 'check whether stopping this member keeps the quorum; MEMBER is a name, address, host, pod or server ID',
   },
   wait: {
     value: '5m',

@@ -6,7 +6,8 @@ import { untilStopped } from '../../client/until-stopped.ts';
 import type { FlagValues } from '../../flags/flag.ts';
 import { targetOf } from '../../flags/target-flags.ts';
 import type { Terminal } from '../../terminal/terminal.ts';
-import { type ChangeLine, ChangeLines, textOf, timeOf } from './change-lines.ts';
+import { timeOf } from '../../terminal/time.ts';
+import { type ChangeLine, ChangeLines, textOf } from './change-lines.ts';
 import type { FLAGS } from './command.ts';
 import { printReport } from './status.ts';
 

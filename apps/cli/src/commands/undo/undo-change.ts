@@ -8,7 +8,6 @@ import {
   type UndoView,
   type WriteGuard,
 } from '@vivarium/contract';
-import { commonAncestor } from '@vivarium/jute';
 import { omitUnset } from '@vivarium/platform';
 import { countOf, FaultError } from '@vivarium/server';
 import type { CommandApi, CommandOptions } from '../../client/command-api.ts';
@@ -17,14 +16,14 @@ import { followJob, itemsOf } from '../../client/follow-job.ts';
 import { undoCommand } from '../../client/undo-command.ts';
 import { whileUnlocked } from '../../client/unlock.ts';
 import type { FlagValues } from '../../flags/flag.ts';
-import { differenceOf, type ReportRow, rowLines } from '../import/import-report.ts';
+import { differenceOf, endingOf, type ReportRow, rowLines } from '../import/import-report.ts';
 import type { UNDOING_FLAGS } from './command.ts';
 import { previewNotes, previewRows } from './undo-preview.ts';
 
 interface UndoOptions extends CommandOptions {
   readonly id: string;
   readonly flags: FlagValues<typeof UNDOING_FLAGS>;
-  /** Asks for the name of the znode that contains all listed writes. */
+  /** Asks for the name of the znode that contains all writes. */
   readonly confirm: (path: string) => Promise<boolean>;
 }
 
@@ -61,10 +60,8 @@ export async function undoChange(api: CommandApi, options: UndoOptions): Promise
   const obstacles = obstaclesTo(view, guard, options);
   for (const line of obstacles) notify(line);
   if (obstacles.length > 0 || undoWriteCount(view) === 0) return { outcome: 'rejected', ...preview };
-  if (flags['dry-run'])
-    return { outcome: undoWriteCount(view) === view.writes ? 'done' : 'incomplete', ...preview };
-  if (!(await options.confirm(commonAncestor(view.steps.map(({ path }) => path)))))
-    return { outcome: 'rejected', ...preview };
+  if (flags['dry-run']) return { outcome: willBeWhole(view) ? 'done' : 'incomplete', ...preview };
+  if (!(await options.confirm(view.path))) return { outcome: 'rejected', ...preview };
   const sent = await whileUnlocked(api, flags.unlock, flags.ticket, async (renew) => {
     signal.throwIfAborted();
     const result = await send(api, options);
@@ -81,6 +78,10 @@ export async function undoChange(api: CommandApi, options: UndoOptions): Promise
     undoCommand: undo ? undoCommand(undo.id, options.via.naming) : null,
   };
   return { outcome: isWhole ? 'done' : 'incomplete', ...preview, result };
+}
+
+function willBeWhole(view: UndoView): boolean {
+  return undoWriteCount(view) === view.writes && !view.lost && view.missingParents === undefined;
 }
 
 /** Says before the question which flags are missing. The server checks them again. */
@@ -123,7 +124,7 @@ function reportWrite({ undo, warnings = [] }: UndoResult, { print, notify }: Und
 }
 
 async function reportJob(api: CommandApi, job: JobView, { print, notify }: UndoOptions): Promise<Written> {
-  const { state, fault, rejectedBy, undo } = job;
+  const { state, fault, undo } = job;
   const items = await itemsOf(api, job);
   const rows = items.flatMap(differenceOf);
   const undone = countOf(job, 'undone');
@@ -131,9 +132,8 @@ async function reportJob(api: CommandApi, job: JobView, { print, notify }: UndoO
   for (const line of rows.flatMap(rowLines)) print(line);
   if (job.itemsFound > items.length)
     notify(`The job has ${count(job.itemsFound - items.length)} more results than it can list.`);
-  if (rejectedBy !== undefined) notify(`${rejectedBy} rejected the undo.`);
-  else if (fault !== null) notify(fault.meaning);
-  else if (state !== 'done') notify(`The undo was ${state === 'cancelled' ? 'canceled' : state}.`);
+  const ending = endingOf(job, 'undo');
+  if (ending !== null) notify(ending);
   const failed = rows.map(({ path, reason = '' }) => ({ path, reason }));
   return { isWhole: state === 'done' && fault === null && failed.length === 0, undone, failed, undo };
 }

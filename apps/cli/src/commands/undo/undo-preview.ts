@@ -40,10 +40,7 @@ async function valuesOf(
     return { reason: data.withheld === 'masked' ? 'masked' : 'not readable with these credentials' };
   const [written, restored] = [textOf(data.after ?? ''), textOf(data.before ?? '')];
   if (written === null || restored === null) return { reason: 'binary' };
-  // A final line break is no line of its own, unless it is what differs.
-  const isAlike = [written, restored].every((text) => text === '' || text.endsWith('\n'));
-  const trimmed = (text: string): string => (isAlike ? text.slice(0, -1) : text);
-  const diff = diffLines(trimmed(written), trimmed(restored));
+  const diff = diffLines(written, restored);
   return data.after === undefined && data.change !== 'deleted'
     ? { diff, reason: t('values.noAfter') }
     : { diff };

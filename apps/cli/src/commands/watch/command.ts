@@ -17,7 +17,8 @@ export const WATCH: Declaration = {
 A line has the time at which Vivarium saw the change, and the version and value that it then read.
 
 ZooKeeper's events contain no values, so a version that was replaced before it could be read is reported as skipped.
-A period in which changes may have been missed, such as after a lost connection, is reported as a gap.`,
+A period in which changes may have been missed, such as after a lost connection, is reported as a gap.
+--recursive does not report znodes whose ACL denies reading, because ZooKeeper sends no events for them.`,
   flags: FLAGS,
   syntax: 'operands',
   examples: {

@@ -2,6 +2,7 @@ import { bytes, count } from '@vivarium/base';
 import type { SeenChange } from '@vivarium/contract';
 import { textWithControlsOf } from '@vivarium/values';
 import type { Cell } from '../../terminal/table.ts';
+import { timeOf } from '../../terminal/time.ts';
 import { textOf } from '../import/import-report.ts';
 
 /** Larger trees lose their oldest versions, whose next change then counts as the first. */
@@ -37,9 +38,14 @@ interface GapLine {
   readonly message: string;
 }
 
-type Known = { readonly czxid: string; readonly version: number } | 'NONODE' | 'NOAUTH';
+interface KnownZnode {
+  readonly czxid: string;
+  readonly version: number;
+  /** Whether a printed line accounts for the deletion of earlier znodes at this path. */
+  readonly coversDeletions: boolean;
+}
 
-export const timeOf = (ms: number): string => new Date(ms).toISOString();
+type Known = KnownZnode | 'NONODE' | 'NOAUTH';
 
 /** Turns changes into lines. It remembers the last printed version of each znode, to count the skipped ones. */
 export class VersionTracker {
@@ -53,10 +59,25 @@ export class VersionTracker {
   }
 
   /**
-   * Returns null for a change whose result has been printed, because an earlier read was ahead of its event.
-   * @param isResuming whether the change follows the start or a gap
+   * Returns the lines of one response.
+   * @param isResuming whether it follows the start or a gap
    */
-  lineOf({ change, path, atMs, writes, node }: SeenChange, isResuming: boolean): ZnodeLine | null {
+  linesOf(changes: readonly SeenChange[], isResuming: boolean): ZnodeLine[] {
+    const latest = new Map(changes.map(({ path, node }) => [path, node]));
+    return changes
+      .filter(({ path, node }) => node !== 'NONODE' || !this.#hasSurvived(path, latest.get(path)))
+      .flatMap((change) => this.#lineOf(change, isResuming) ?? []);
+  }
+
+  /** If the printed znode still exists, a deletion at its path is that of an earlier znode. */
+  #hasSurvived(path: string, node: SeenChange['node'] | undefined): boolean {
+    const known = this.#known.get(path);
+    if (typeof known !== 'object' || typeof node !== 'object') return false;
+    return known.coversDeletions && known.czxid === node.stat.czxid;
+  }
+
+  /** Returns null for a change whose result has been printed, because an earlier read was ahead of its event. */
+  #lineOf({ change, path, atMs, writes, node }: SeenChange, isResuming: boolean): ZnodeLine | null {
     const before = this.#known.get(path);
     const isCurrent = change === 'read' && (isResuming || before === 'NOAUTH' || node === 'NOAUTH');
     const head = { time: timeOf(atMs), event: 'current', path, version: null, value: null } as const;
@@ -71,8 +92,9 @@ export class VersionTracker {
     const { czxid, version } = node.stat;
     const previous = typeof before === 'object' && before.czxid === czxid ? before.version : null;
     if (previous === version && !isCurrent) return null;
-    this.#remember(path, { czxid, version });
     const isRecreated = previous === null && typeof before === 'object';
+    const coversDeletions = isRecreated || isCurrent || this.#hasSurvived(path, node);
+    this.#remember(path, { czxid, version, coversDeletions });
     const isNew = previous === null && (change === 'created' || before === 'NONODE' || isRecreated);
     const written = isNew ? 'created' : 'changed';
     const line: ZnodeLine = {

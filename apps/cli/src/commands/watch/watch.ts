@@ -8,8 +8,9 @@ import { znodePath } from '../../flags/flag.ts';
 import { targetOf } from '../../flags/target-flags.ts';
 import { UsageError } from '../../flags/usage-error.ts';
 import type { Terminal } from '../../terminal/terminal.ts';
+import { timeOf } from '../../terminal/time.ts';
 import type { FLAGS } from './command.ts';
-import { cellsOf, timeOf, VersionTracker, type WatchLine } from './watch-lines.ts';
+import { cellsOf, VersionTracker, type WatchLine } from './watch-lines.ts';
 
 /** The server responds at least every 5 s, plus the time of one read. */
 const SILENT_MS = 15_000;
@@ -94,10 +95,7 @@ async function watchPath(api: CommandApi, options: WatchOptions): Promise<never>
       currentAt = time;
       paused = null;
     }
-    for (const change of changes) {
-      const line = versions.lineOf(change, hasGap || query.cursor === undefined);
-      if (line !== null) print(line);
-    }
+    for (const line of versions.linesOf(changes, hasGap || query.cursor === undefined)) print(line);
     if (cursor !== null) query.cursor = cursor;
     await options.drained();
   }

@@ -64,9 +64,9 @@ async function readChanges(source: ChangeSource, query: ChangesQuery): Promise<S
   const own = changes.findLast((each) => each.path === path);
   let state = own === undefined ? lastState : stateOf(own.node);
   // After a deletion, only a read sets the one-shot watch for the znode's return.
-  const isDue =
-    hasGap || events.length === 0 || (own?.change === 'deleted' && watchOf(source) !== 'recursive');
-  if (isDue && changes.length === events.length) {
+  const isDue = events.length === 0 || (own?.change === 'deleted' && watchOf(source) !== 'recursive');
+  // The next response may no longer report the gap, so this read cannot wait for it.
+  if (hasGap || (isDue && changes.length === events.length)) {
     const node = await readNode(source, path);
     if (hasGap || stateOf(node) !== state)
       changes.push({ change: 'read', path, atMs: hub.nowMs, writes: 0, node });

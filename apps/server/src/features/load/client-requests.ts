@@ -107,12 +107,13 @@ export class ClientRequests {
       requests: this.#hosts.of(host, each.perSecond, period),
     }));
     const own = { sessions: latest.ownSessions, requests: this.#own.total(period) };
-    const all =
-      withAll && latest.rows.map(({ line, perSecond }) => ({ alias: name(line.session).alias, perSecond }));
-    return {
-      clients: { ...head, rows: clients, unmeasured: latest.unmeasured, own, ...(all && { all }) },
-      hosts: { ...head, rows: hosts, count: latest.hosts.length },
-    };
+    const ranking: LoadView['clients'] = { ...head, rows: clients, unmeasured: latest.unmeasured, own };
+    if (withAll)
+      ranking.all = latest.rows.map(({ line, perSecond }) => ({
+        alias: name(line.session).alias,
+        perSecond,
+      }));
+    return { clients: ranking, hosts: { ...head, rows: hosts, count: latest.hosts.length } };
   }
 }
 

@@ -5,6 +5,7 @@ import { connectedEnsemble } from '../../source/connection/connected-ensemble.ts
 import type { CommandConnection } from '../../source/connection/connection-description.ts';
 import { diagnoseServer, SERVERS_MAX } from '../../source/connection/diagnose.ts';
 import type { EnsembleClients } from '../../source/connection/ensemble-clients.ts';
+import { shortenPodNames } from '../../source/ensemble/members/pod-names.ts';
 import { type ObservedOnce, observeOnce } from '../../source/ensemble/observe-once.ts';
 import { statusReportOf } from './status-report.ts';
 
@@ -90,11 +91,10 @@ function withAdvice(report: StatusReport, advice: readonly string[]): StatusRepo
 
 /** Calls members as kubectl does, because their addresses work only inside the cluster. */
 function withPodNames(report: StatusReport): StatusReport {
-  const shorten = (text: string): string => text.replace(/(?:\.[\w-]+)+\.svc[\w.-]*:\d+/g, '');
   const members = report.members.map((row) => ({
     ...row,
-    name: shorten(row.name),
-    cause: row.cause && shorten(row.cause),
+    name: shortenPodNames(row.name),
+    cause: row.cause && shortenPodNames(row.cause),
   }));
-  return { ...report, summary: shorten(report.summary), members };
+  return { ...report, summary: shortenPodNames(report.summary), members };
 }

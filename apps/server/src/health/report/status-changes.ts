@@ -12,7 +12,7 @@ import { outageList } from '../../history/activity/format/events/outage-list.ts'
 import type { EnsembleViewModel } from '../../source/ensemble/views/view-model.ts';
 import { statusReportOf } from './status-report.ts';
 
-/** A caller asks every second, so it needs only the rows that have changed last. */
+/** `status --watch` polls twice a second, so it needs only the most recently changed rows. */
 const ROWS_MAX = 20;
 
 const t = translate(enEnsembleMessages);

@@ -48,7 +48,12 @@ export const ZNODE_DOCS = {
     description:
       'Lists the writes that an undo would make. `isFinal` means that the undo cannot be undone itself, and `lost` that it will be partial.',
     query: { id: UNDO.id },
-    response: { id: UNDO.id, writes: 1, steps: [{ op: 'setData', path: PATH, expectsVersion: 3 }] },
+    response: {
+      id: UNDO.id,
+      path: PATH,
+      writes: 1,
+      steps: [{ op: 'setData', path: PATH, expectsVersion: 3 }],
+    },
   },
   'POST /api/undo': {
     description:

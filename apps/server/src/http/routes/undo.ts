@@ -53,6 +53,7 @@ export const undoRoutes = (deps: UndoRouteDeps): Routes =>
       const unmasked = unmaskedPaths(deps.rules(), steps).size;
       return {
         id,
+        path: undoScope(steps).path,
         writes: steps.length,
         steps: shown,
         ...(steps.some((step) => step.op === 'setData' && step.isAtomic) && { isAtomic: true }),

@@ -60,6 +60,14 @@ it.each(['zk1:2181', '10.0.0.1:2181', '10.0.0.1', 'zk1', '1'])('finds a member b
 });
 
 it.each([
+  { name: 'zk-0.hs.shop.svc.cluster.local:2181', address: '127.0.0.1:40001' },
+  { name: 'zk-0.hs:2181', address: 'zk-0.hs.shop.svc:2181' },
+])('finds $name by the pod name that status prints', (pod) => {
+  const member = { ...pod, server: 4 };
+  expect(resolveMember('zk-0', [...MEMBERS, member])).toBe(member);
+});
+
+it.each([
   ['zk2', 'zk2 matches several members: use one of zk2:2181, zk2:2182'],
   ['null', 'null is not a member: use one of zk1:2181, zk2:2181, zk2:2182'],
 ])('rejects %s as a member, and names the choices', (given, about) => {

@@ -29,6 +29,11 @@ export function givenName({ name, address }: Pick<MemberView, 'name' | 'address'
   return isPodName(name) && isLoopback(hostOf(address)) ? address : name;
 }
 
+/** Replaces each address of a pod in a text with the name that kubectl uses: `zk-0.hs.shop.svc:2181` becomes `zk-0`. */
+export function shortenPodNames(text: string): string {
+  return text.replace(/(?:\.[\w-]+)+\.svc[\w.-]*:\d+/g, '');
+}
+
 /** Returns the name under which a member's past may be stored. A port stands for one pod only if each has its own. */
 export function storedName(
   member: Pick<MemberView, 'name' | 'address'>,
