@@ -4,7 +4,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ZooKeeper } from '@vivarium/client';
 import type { StatusReport } from '@vivarium/contract';
-import { hex64 } from '@vivarium/jute';
 import { type Dashboard, startDashboard } from '@vivarium/server';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { Desktop } from '../../server/test/connections/desktop.ts';
@@ -94,7 +93,7 @@ afterAll(async () => {
   rmSync(dir, { recursive: true, maxRetries: 5 });
 });
 
-const idOf = ({ state }: ZooKeeper): string => hex64('sessionId' in state ? state.sessionId : 0n);
+const idOf = ({ state }: ZooKeeper): string => ('sessionId' in state ? state.sessionId : '');
 const participant = (client: ZooKeeper, value: string) => ({
   value,
   session: idOf(client),

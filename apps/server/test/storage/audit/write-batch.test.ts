@@ -48,7 +48,8 @@ async function allRecords(query: AuditQuery = {}, partBytes?: number): Promise<A
   const records: AuditRecord[] = [];
   let before: string | undefined;
   do {
-    const page = await searchAudit(base, { ...query, before }, () => false, partBytes);
+    const search = before === undefined ? query : { ...query, before };
+    const page = await searchAudit(base, search, () => false, partBytes);
     records.push(...page.records);
     before = page.next;
   } while (before !== undefined);
