@@ -53,7 +53,9 @@ export class StopChecker {
     // Reject a mistyped name at once.
     if (isDiscovered) findMember(given, viewModel.view());
     const answer = await this.#observe(given, startMs, isDiscovered);
-    const status = statusReportOf(viewModel.current, viewModel.standing().spareAddresses);
+    // The leader's count of followers comes from `mntr`, which is read less often and can predate these polls.
+    const members = viewModel.current.members.map((each) => ({ ...each, figures: null }));
+    const status = statusReportOf({ ...viewModel.current, members }, viewModel.standing().spareAddresses);
     return { ...answer, status, tookMs: Math.round(performance.now() - startMs) };
   }
 
