@@ -3,7 +3,12 @@ import { expect, it } from 'vitest';
 import { ChangeLines, textOf } from '../src/commands/status/change-lines.ts';
 
 const STATUS = { state: 'serving' as const, summary: '', followersInSync: null, members: [] };
-const mode = (atMs: number, mode: ModeChange['mode']): ModeChange => ({ atMs, mode, text: mode });
+const mode = (atMs: number, mode: ModeChange['mode'], seenMs: number | null = atMs): ModeChange => ({
+  atMs,
+  seenMs,
+  mode,
+  text: mode,
+});
 const START = mode(0, 'leader');
 const RUNNING: HistoryRow = {
   type: 'failover',
@@ -62,4 +67,40 @@ it("prints a member's outage only when it has ended", () => {
   const outage = { ...RUNNING, type: 'outage' as const, downtime: null };
   expect(next([], [outage])).toEqual([]);
   expect(next([], [{ ...outage, isOngoing: false }])).toEqual(['zk1 went down']);
+});
+
+it('dates each line when it was first seen, so that times do not go backward', () => {
+  const response = (
+    nowMs: number,
+    one: ModeChange[],
+    two: ModeChange[],
+    history: HistoryRow[],
+  ): StatusChanges => ({
+    nowMs,
+    status: STATUS,
+    lanes: [
+      { member: 'zk1', changes: [START, ...one] },
+      { member: 'zk2', changes: [mode(0, 'follower'), ...two] },
+    ],
+    history,
+  });
+  const lines = new ChangeLines(response(0, [], [], []));
+  const down = [mode(10, 'down', 320)];
+  const elected = [mode(5, 'notServing', null), mode(600, 'leader', 700)];
+  const printed = [
+    response(500, [mode(10, 'silent', 320)], [], [RUNNING]),
+    response(1_000, down, elected, [{ ...RUNNING, isOngoing: false, downtime: 'about 1 s' }]),
+    response(1_500, down, elected, [{ ...RUNNING, id: '2' }]),
+    response(2_000, down, elected, []),
+  ].flatMap((each) => lines.next(each));
+  expect(printed).toMatchObject([
+    { atMs: 320, mode: 'silent' },
+    { atMs: 500, type: 'failover', startMs: 10 },
+    { atMs: 700, mode: 'notServing' },
+    { atMs: 700, mode: 'leader' },
+    { atMs: 1_000, mode: 'down' },
+    { atMs: 1_000, type: 'failover', startMs: 10, downtime: 'about 1 s' },
+    { atMs: 1_500, type: 'failover', id: '2' },
+    { atMs: 2_000, type: 'withdrawn' },
+  ]);
 });

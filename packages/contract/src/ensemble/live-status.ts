@@ -32,7 +32,10 @@ export const statusChangesQuery = Type.Object(
 /** A member has entered a state of its lane on the Failover page. */
 const modeChange = Type.Object(
   {
+    /** An estimate, which can precede the change. */
     atMs: wallMs,
+    /** The time at which the state was first seen. Null if it was only inferred. */
+    seenMs: orNull(wallMs),
     mode: Type.Unsafe<DrawnState | 'serving' | 'removed'>(Type.String()),
     text: Type.String(),
   },

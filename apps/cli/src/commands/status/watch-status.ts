@@ -11,7 +11,6 @@ import { type ChangeLine, ChangeLines, textOf } from './change-lines.ts';
 import type { FLAGS } from './command.ts';
 import { printReport } from './status.ts';
 
-/** The records have their own times, so this delays a line but does not change it. */
 const POLL_MS = 500;
 const LATE_MS = 5_000;
 

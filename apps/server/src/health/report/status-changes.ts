@@ -6,8 +6,8 @@ import {
   otherOutages,
   translate,
 } from '@vivarium/base';
-import type { EnsembleView, HistoryRow, ModeChange, StatusChanges } from '@vivarium/contract';
-import { estimateOutage, liveLanes } from '@vivarium/timeline';
+import type { HistoryRow, ModeChange, StatusChanges } from '@vivarium/contract';
+import { changesOf, drawnState, estimateOutage, liveLanes } from '@vivarium/timeline';
 import { outageList } from '../../history/activity/format/events/outage-list.ts';
 import type { EnsembleViewModel } from '../../source/ensemble/views/view-model.ts';
 import { statusReportOf } from './status-report.ts';
@@ -34,7 +34,7 @@ export function statusChangesOf(viewModel: EnsembleViewModel, sinceMs: number): 
     .map(historyRowOf)
     .sort((a, b) => a.atMs - b.atMs);
   const status = statusReportOf(current, ensemble.standing.spareAddresses);
-  return { status, lanes: lanesOf(ensemble, sinceMs), history };
+  return { status, lanes: lanesOf(viewModel, sinceMs), history };
 }
 
 const endOf = ({ endMs }: ElectionRow): number => endMs ?? Number.MAX_SAFE_INTEGER;
@@ -56,16 +56,24 @@ function historyRowOf(row: ElectionRow): HistoryRow {
   };
 }
 
-function lanesOf({ members, failovers, standing }: EnsembleView, sinceMs: number): StatusChanges['lanes'] {
+function lanesOf(viewModel: EnsembleViewModel, sinceMs: number): StatusChanges['lanes'] {
+  const { members, failovers, standing } = viewModel.view();
   const drawn = liveLanes(members, failovers).members;
   const lanes = members.map(({ id, name, isShared }) => {
     const all = drawn.find((lane) => lane.id === id)?.changes ?? [];
+    // An embedded member reports its changes with their exact times.
+    const sightings = changesOf(viewModel.current, id).map((each) => ({
+      state: drawnState(each),
+      ms: each.seenMs ?? each.sinceMs,
+    }));
     const changes = all
       .filter((_change, index) => (all[index + 1]?.tMs ?? Number.POSITIVE_INFINITY) > sinceMs)
       .map(({ tMs, state }): ModeChange => {
         const mode = isShared && state === 'follower' ? 'serving' : state;
+        const seen = sightings.find((each) => each.state === state && each.ms >= tMs);
         return {
           atMs: Math.round(Math.max(tMs, sinceMs)),
+          seenMs: seen === undefined ? null : Math.ceil(seen.ms),
           mode,
           text: t(`glyph.${mode}`),
         };
@@ -76,7 +84,14 @@ function lanesOf({ members, failovers, standing }: EnsembleView, sinceMs: number
     .filter(({ name, removedMs }) => removedMs > sinceMs && members.every((each) => each.name !== name))
     .map(({ name, removedMs }): StatusChanges['lanes'][number] => ({
       member: name,
-      changes: [{ atMs: Math.round(removedMs), mode: 'removed', text: tFailover('removed') }],
+      changes: [
+        {
+          atMs: Math.round(removedMs),
+          seenMs: Math.ceil(removedMs),
+          mode: 'removed',
+          text: tFailover('removed'),
+        },
+      ],
     }));
   return [...lanes, ...removed];
 }
