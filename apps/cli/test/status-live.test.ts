@@ -140,6 +140,7 @@ it('--watch prints a failover, and ends quietly at Ctrl+C or a closed pipe', SLO
   for (const { output } of [asText, asJson, piped])
     await expect.poll(() => output.stdout, PATIENT).toContain('The leader is');
   piped.child.stdout.destroy();
+  const killedMs = Date.now();
   await control('kill', leader.server);
   await expect
     .poll(() => asText.output.stdout, PATIENT)
@@ -150,6 +151,8 @@ it('--watch prints a failover, and ends quietly at Ctrl+C or a closed pipe', SLO
   expect(asJson.output.stderr + piped.output.stderr).toBe('');
   expect(asText.output.stdout).toContain(`Z  ${leader.name}  Down\n`);
   expect(asText.output.stdout).toMatch(/Z {2}\S+ {2}Leader\n/);
+  const times = [killedMs, ...asText.output.stdout.match(/^\d{4}-\S+Z/gm)!.map(Date.parse)];
+  expect(times).toEqual(times.toSorted((a, b) => a - b));
   const lines = asJson.output.stdout
     .trimEnd()
     .split('\n')
