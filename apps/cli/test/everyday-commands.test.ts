@@ -1,10 +1,12 @@
 // @module-tag ci
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ZooKeeper } from '@vivarium/client';
+import type { StatusReport } from '@vivarium/contract';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { startStandalone, temporaryFolder } from '../../server/test/connections/desktop.ts';
+import { Desktop, startStandalone, temporaryFolder } from '../../server/test/connections/desktop.ts';
 import { undoCommand } from '../src/client/undo-command.ts';
+import { cellsOf } from '../src/commands/watch/watch-lines.ts';
 import { namingOf } from '../src/flags/target-flags.ts';
 import { start } from './in-terminal.ts';
 import { writeFiles } from './transfer/terminal.ts';
@@ -70,6 +72,69 @@ it('locks says that its search was partial if a parent is too wide or unreadable
   expect(await locks('/app')).toEqual([0, false, 1]);
   await zk.create('/closed', '', { acl: [{ scheme: 'ip', id: '192.0.2.1', perms: 31 }] });
   expect(await locks('--all')).toEqual([3, true, 1]);
+});
+
+it('locks exits with 3 if it leaves out waiters, and lists all of them with --all', async () => {
+  const { zk, vivarium } = await stockServer();
+  await Promise.all(Array.from({ length: 250 }, () => zk.create('/app/lock-', '', { mode: 'ephemeralSequential' })));
+  const locks = async (...args: string[]) => {
+    const { code, stdout } = await vivarium('locks', '/app', '--json', ...args).ended;
+    const [{ waiters, unlisted }] = JSON.parse(stdout).locks;
+    return [code, waiters.length, unlisted];
+  };
+  expect(await locks()).toEqual([3, 199, 50]);
+  expect(await locks('--all')).toEqual([0, 249, 0]);
+});
+
+it('a refusal by an ACL names the login flags', async () => {
+  const { zk, vivarium } = await stockServer();
+  await zk.create('/closed', '', { acl: [{ scheme: 'ip', id: '192.0.2.1', perms: 31 }] });
+  const { code, stderr } = await vivarium('locks', '/closed').ended;
+  expect([code, stderr]).toEqual([1, expect.stringContaining('--client-config FILE or --kerberos')]);
+});
+
+it('clients shows a znode that matches the path', async () => {
+  const { zk, vivarium } = await stockServer();
+  for (const name of ['a', 'b', 'c']) await zk.create(`/app/${name}`, '', { mode: 'ephemeral' });
+  expect((await vivarium('clients', '/app/b').ended).stdout).toContain('/app/b +2');
+});
+
+it('clients names a lost quorum instead of the whitelist', async () => {
+  const desktop = await Desktop.start({ size: { voters: 3, observers: 0 } });
+  const report = () => desktop.ask<StatusReport>('/ensemble/status');
+  await expect.poll(async () => (await report()).state).toBe('serving');
+  for (const member of [1, 2]) await desktop.ask('/ensemble/control', { action: 'kill', member });
+  const { url, token } = JSON.parse(readFileSync(join(desktop.dataDir, 'vivarium.lock'), 'utf8'));
+  const clients = () => start(['clients', '--url', url, '--ensemble', 'local'], { VIVARIUM_TOKEN: token }).ended;
+  await expect.poll(async () => (await clients()).stderr).toMatch(/^(?!.*whitelist).*The ensemble has no quorum/s);
+});
+
+it('watch suggests --reveal only to a user who may use it', () => {
+  const line = { time: '', event: 'current', path: '/key', version: 0, value: null, withheld: 'masked' } as const;
+  expect([true, false].map((mayReveal) => cellsOf(line, mayReveal).at(-1))).toEqual([
+    '/key  v0  (masked; to show it, add --reveal)',
+    '/key  v0  (masked)',
+  ]);
+});
+
+it('a printed undo command outlasts the dashboard, and reports a changed znode as skipped', async () => {
+  const { server, zk } = await stockServer();
+  const desktop = await Desktop.start({ connect: server.address, adminPort: 0 });
+  const named = ['--ensemble', 'ensemble-1', '--data', desktop.dataDir];
+  const source = writeFiles(await temporaryFolder(), { a: '1', b: '2' });
+  const imported = await start(['import', source, '--target', '/app', '--write', '--json', ...named]).ended;
+  const { undo, undoCommand: command } = JSON.parse(imported.stdout).job;
+  expect(command).toContain(`--connect ${server.address} --admin-port 0 --data`);
+  const printed = ['undo', undo, '--connect', server.address, '--admin-port', '0', '--data', desktop.dataDir];
+  expect((await start([...printed, '--dry-run']).ended).code).toBe(0);
+  await desktop.stop();
+  const { stderr } = await start(['undo', undo, ...named]).ended;
+  expect(stderr).toMatch(/^(?!.*Add --data).*--connect HOST:PORT/s);
+  await zk.setData('/app/a', 'theirs');
+  const { code, stdout } = await start([...printed, '--write']).ended;
+  expect([code, await zk.exists('/app/b')]).toEqual([1, null]);
+  expect(stdout).toMatch(/Undid 1 write\.\n +skip +\/app\/a +\(changed since\)\n/);
+  expect(stdout).not.toContain('Nothing was written');
 });
 
 it('an interrupted measurement of the load does not exit with 0', async () => {

@@ -8,6 +8,17 @@ function nextStepOf({ code, details = {}, confirmations = [], next }: Fault): st
   const advice = confirmations.flatMap((each) => adviceOf(each) ?? []);
   if (advice.length > 0) return advice.join(' ');
   switch (code) {
+    case 'NOAUTH':
+      return 'Sign in as a user who has the permission, with --connect-config FILE, --client-config FILE or --kerberos, or ask the owner to grant it. A team server or a saved connection uses its own credentials.';
+    case 'NONODE':
+      return 'Check the path and the chroot.';
+    case 'NOTEMPTY':
+      return 'Delete its children first.';
+    case 'NODEEXISTS':
+    case 'BADVERSION':
+      return 'Check its present value before you try again.';
+    case 'OTHER_TREE':
+      return 'Open the dashboard to compare the two, and choose which ensemble this is.';
     case 'PRUNE_PARTIAL':
       return `${next} An export is complete if it leaves out its secrets on purpose, with --exclude.`;
     case 'MASK_NEEDED':

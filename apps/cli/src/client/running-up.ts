@@ -1,4 +1,4 @@
-import type { FindServedBody, FindServedResult } from '@vivarium/contract';
+import type { FindServedBody, FindServedResult, PlainConnection } from '@vivarium/contract';
 import { runningDashboard } from '@vivarium/server';
 import type { TeamAddress } from './command-api.ts';
 
@@ -6,6 +6,7 @@ interface UpSearch {
   readonly url: string;
   /** Null if it serves no such ensemble. */
   readonly address: TeamAddress | null;
+  readonly plain: PlainConnection | undefined;
   readonly differs: FindServedResult['differs'];
 }
 
@@ -22,5 +23,5 @@ export async function findInUp(dataDir: string, wanted: FindServedBody): Promise
   const { httpApi } = await import('./http-api.ts');
   const { served, differs } = await httpApi(server).post('POST /api/server/ensembles/find', wanted);
   const address = served && { ...server, ensemble: served.name, local: { dataDir, chroot: served.chroot } };
-  return { url: running.url, address, differs };
+  return { url: running.url, address, plain: served?.plain, differs };
 }

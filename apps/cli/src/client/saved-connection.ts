@@ -18,20 +18,29 @@ export function checkUnambiguous(dataDir: string, word: string, isServed: boolea
     );
 }
 
-/** Describes the connection that the dashboard has saved under this name or title. @throws UsageError, ConfigError */
+export function isSaved(dataDir: string, name: string): boolean {
+  return savedIn(savedFile(dataDir)).some((each) => each.name === name);
+}
+
+/**
+ * Describes the connection that the dashboard has saved under this name or title.
+ * @param hasDataFlag whether `--data` has named the directory
+ * @throws UsageError, ConfigError
+ */
 export function savedConnection(
   dataDir: string,
   name: string,
   { streams }: Terminal,
+  hasDataFlag: boolean,
 ): Promise<ConnectionDescription> {
   const all = savedIn(savedFile(dataDir));
   checkUnambiguous(dataDir, name, false);
   const found = all.find((each) => each.name === name || each.title === name);
   if (found !== undefined) return describeStored(found, []);
   const advice = [
-    all.length > 0
-      ? `Use one of ${all.map((each) => each.name).join(', ')}`
-      : 'Add --data DIR, --connect-config FILE or --url URL',
+    ...(all.length > 0 ? [`Use one of ${all.map((each) => each.name).join(', ')}`] : []),
+    ...(all.length === 0 && !hasDataFlag ? ['Add --data DIR, --connect-config FILE or --url URL'] : []),
+    'If this was the ensemble of a "vivarium up" that has stopped, replace --ensemble with its connection flags, such as --connect HOST:PORT,… or --connect-config FILE',
     ...(streams.env.VIVARIUM_URL || streams.env.VIVARIUM_CONNECT_CONFIG
       ? ['With this flag, VIVARIUM_URL and VIVARIUM_CONNECT_CONFIG are ignored']
       : []),

@@ -12,8 +12,10 @@ export const readSessions = (api: CommandApi, body: SessionPageBody): Promise<Se
 export const memberName = ({ members = [] }: SessionPage, id: number): string =>
   members.find((each) => each.id === id)?.name ?? String(id);
 
-/** Names the four-letter commands that members did not answer, and the setting that would allow them. */
+/** Names the four-letter commands that members did not answer, and the setting that would allow them, or else the lost quorum. */
 export function blindNotes(list: SessionPage, blind: readonly BlindSpot[]): string[] {
+  if (list.isQuorumLost && !list.hasSource)
+    return ['The ensemble has no quorum. Run "vivarium status" to see the state of each member.'];
   const t = translate(FOUR_LETTER_EN);
   const joined = joinBlind(blind);
   const notes = joined.map((each) => {

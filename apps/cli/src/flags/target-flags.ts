@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { withoutPasswords } from '@vivarium/config';
+import type { PlainConnection } from '@vivarium/contract';
 import { DEFAULT_DATA_DIR } from '@vivarium/platform';
 import type { CommandConnection } from '@vivarium/server';
 import type { Target, TeamAddress } from '../client/command-api.ts';
@@ -74,13 +75,17 @@ export async function targetOf(given: TargetValues, terminal: Terminal): Promise
   const naming = namingOf(flags);
   if (flags.url !== undefined) return { ...teamAddress(flags.url, flags, terminal), naming };
   const name = savedNameOf(flags);
-  const served =
-    name === null
-      ? null
-      : (await (await import('../client/running-up.ts')).findInUp(dataDirOf(flags), { name }))?.address;
-  if (served)
-    (await import('../client/saved-connection.ts')).checkUnambiguous(dataDirOf(flags), served.ensemble, true);
-  if (served) return { ...served, naming };
+  const dataDir = dataDirOf(flags);
+  const up =
+    name === null ? null : await (await import('../client/running-up.ts')).findInUp(dataDir, { name });
+  if (up?.address) {
+    const { checkUnambiguous, isSaved } = await import('../client/saved-connection.ts');
+    const { address, plain } = up;
+    checkUnambiguous(dataDir, address.ensemble, true);
+    // The name of a connection that is not saved ends with the dashboard.
+    const lasting = plain && !isSaved(dataDir, address.ensemble) ? plainNamingOf(plain, dataDir) : naming;
+    return { ...address, naming: lasting };
+  }
   return { connection: await directOf(flags, terminal, ', with --url URL and --ensemble NAME'), naming };
 }
 
@@ -98,6 +103,11 @@ export function namingOf(flags: TargetValues): string[] {
       return [`--${name}`, isFile ? resolve(text) : withoutPasswords(text)];
     }),
   );
+}
+
+function plainNamingOf({ connect, name, adminPort }: PlainConnection, data: string): string[] {
+  const flags = { connect, name: name ?? undefined, 'admin-port': adminPort ?? undefined, data };
+  return namingOf(flags as TargetValues);
 }
 
 /** Like `targetOf`, for a command that needs a direct connection. */
@@ -125,6 +135,7 @@ async function directOf(
             dataDir,
             name,
             terminal,
+            flags.data !== undefined,
           ),
         };
   if (connection === null)

@@ -1,5 +1,5 @@
 import { hash } from 'node:crypto';
-import type { ConnectionFacts, FindServedBody, FindServedResult } from '@vivarium/contract';
+import type { ConnectionFacts, FindServedBody, FindServedResult, PlainConnection } from '@vivarium/contract';
 import { addressKey } from '../base/address-key.ts';
 import type { ConnectedEnsemble } from '../source/connection/connected-ensemble.ts';
 import type { EnsembleClients } from '../source/connection/ensemble-clients.ts';
@@ -9,6 +9,8 @@ export interface ServedConnection {
   readonly clients: EnsembleClients;
   /** See `settingsOf`. */
   readonly declaredSettings: readonly string[];
+  /** See `plainConnectionOf`. */
+  readonly plainConnection?: PlainConnection | undefined;
 }
 
 const current = <T>(value: T | (() => T)): T => (typeof value === 'function' ? (value as () => T)() : value);
@@ -37,6 +39,18 @@ export function settingsOf({
   return Object.entries(lists).flatMap(([kind, values]) =>
     values.flatMap((value) => (value ? `${kind} ${value}` : [])),
   );
+}
+
+/** Describes a connection that `--connect` gives in full: it has no credentials, no proxy and no declared safeguards. */
+export function plainConnectionOf(external: ConnectedEnsemble): PlainConnection | undefined {
+  const { clients, name, watch } = external;
+  const { auth = [], sasl, kerberos, tls, proxy } = clients.login;
+  const isPlain =
+    clients.configuredIn === 'flags' &&
+    ![auth[0], sasl, kerberos, tls, proxy, clients.tunnel].some(Boolean) &&
+    settingsOf({ ...external, name: undefined }).length === 0;
+  if (!isPlain) return undefined;
+  return { connect: clients.connectString, name: name ?? null, adminPort: watch.adminPort ?? null };
 }
 
 /** @throws ConfigError if a secret cannot be read */
@@ -92,5 +106,8 @@ export function findServed(
       if (matches.length === 0) return { served: null, differs: differs as keyof typeof AGREEMENTS };
     }
   const [found] = matches;
-  return { served: found === undefined ? null : { name: found.name, chroot: found.clients.chroot } };
+  if (found === undefined) return { served: null };
+  const served: FindServedResult['served'] = { name: found.name, chroot: found.clients.chroot };
+  if (found.plainConnection !== undefined) served.plain = found.plainConnection;
+  return { served };
 }

@@ -1,5 +1,6 @@
 import { declaredApplication, isSecret } from '@vivarium/applications';
 import type { DeclaredApplication } from '@vivarium/config';
+import type { PlainConnection } from '@vivarium/contract';
 import type { CloseStack } from '@vivarium/platform';
 import { Masks } from '../auth/access/masks.ts';
 import { type EnsembleRules, rulesNow, rulesOfOneWith } from '../auth/access/rules.ts';
@@ -32,6 +33,7 @@ export interface CoreOptions extends WriteServiceOptions {
   readonly tag?: string | undefined;
   /** See `ServedConnection.declaredSettings`. */
   readonly declaredSettings?: readonly string[];
+  readonly plainConnection?: PlainConnection | undefined;
   readonly log: (text: string) => void;
 }
 
@@ -87,6 +89,7 @@ export async function openCore(options: CoreOptions, shared: SharedServices, sta
     fourLetter: source.sessions.fourLetter,
     ...openClientViews(context, openSessions(context, guard.writes, readers), readers.applications),
     declaredSettings: options.declaredSettings ?? [],
+    plainConnection: options.plainConnection,
     separate: options.separate ?? null,
     storage: folderMeter(dataDir),
   };

@@ -3,7 +3,7 @@ import type { DeclaredAlerts, DeclaredBackups } from '@vivarium/config';
 import type { SafeMode } from '@vivarium/contract';
 import { carrySchedule } from '../backups/connection-backups.ts';
 import type { HostOutput, ServeOptions, StateSeparator } from '../connections/connection-host.ts';
-import { settingsOf } from '../connections/find-served.ts';
+import { plainConnectionOf, settingsOf } from '../connections/find-served.ts';
 import { type ConnectedEnsemble, labelOf } from '../source/connection/connected-ensemble.ts';
 import { connectedWatch } from '../source/ensemble/settings/watch-settings.ts';
 import { isRandomName } from '../storage/state/ensemble-state.ts';
@@ -91,6 +91,7 @@ export async function openConnected<Served>(
     protectedPrefixes,
     fileGuards: external.fileGuards,
     declaredSettings: settingsOf(external),
+    plainConnection: plainConnectionOf(external),
     defaultMode,
     configWarnings,
     warn,

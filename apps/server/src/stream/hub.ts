@@ -80,6 +80,7 @@ export class StreamHub {
   #unsentLine: EventView | null = null;
   #batch: ReturnType<typeof setTimeout> | undefined;
   #isRenewed = false;
+  #renewedSeq = 0;
   #flushedAtMs = 0;
   #hurriedAtMs = 0;
 
@@ -107,6 +108,12 @@ export class StreamHub {
   }
 
   since(seq: number): readonly Change[] | null {
+    const changes = this.retainedSince(seq);
+    return seq < this.#renewedSeq ? null : changes;
+  }
+
+  /** Like `since`, but also across a `renew`. The changes may have values that are masked by now, so use only their paths. */
+  retainedSince(seq: number): readonly Change[] | null {
     this.#settle();
     return this.#ring.since(seq);
   }
@@ -194,7 +201,8 @@ export class StreamHub {
   /** Makes every page receive the complete state again, in a reset message. Use it when everything has changed. */
   renew(): void {
     this.#settle();
-    this.#ring.clear();
+    // The entry takes up a number, so that even a page that was up to date cannot resume.
+    this.#renewedSeq = this.#ring.push({ kind: 'reread' });
     this.#isRenewed = true;
     this.#schedule();
   }

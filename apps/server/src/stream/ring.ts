@@ -24,12 +24,6 @@ export class RingBuffer<T> {
     return this.seq;
   }
 
-  /** Removes all values and skips one sequence number, so that every reader notices a gap. */
-  clear(): void {
-    this.#first = this.seq + 2;
-    this.#values = [];
-  }
-
   /**
    * Returns the values after number `seq`. Returns null if some of them were dropped, or if `seq` is too high because
    * it is from an earlier run of the server.

@@ -28,15 +28,4 @@ describe('ring buffer of numbered values', () => {
       expect(ring.since(Math.max(0, value - 21)) === null).toBe(value > 20);
     }
   });
-
-  it('returns null to earlier readers after it was cleared', () => {
-    const ring = new RingBuffer<string>(10);
-    ring.push('a');
-    ring.clear();
-    expect(ring.since(1)).toBeNull();
-    const at = ring.seq;
-    expect(ring.since(at)).toEqual([]);
-    ring.push('b');
-    expect(ring.since(at)).toEqual(['b']);
-  });
 });

@@ -99,7 +99,7 @@ export const lockFacts = Type.Object(
     next: Type.Array(Type.String()),
     /** Thundering herds: nodes whose deletion wakes several waiters at once. Normal only if the waiters are readers. */
     herds: Type.Array(Type.Object({ path: znodePath, waiters: Type.Integer() }, noExtraKeys)),
-    /** Total number of holders and waiters; the lists are truncated at RECIPE_ROWS_MAX. */
+    /** Total number of holders and waiters; the lists are truncated at RECIPE_ROWS_MAX, unless all are requested. */
     total: Type.Integer(),
     /** Number of waiters, listed or not. */
     waiting: Type.Optional(Type.Integer()),

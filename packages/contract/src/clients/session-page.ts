@@ -115,6 +115,8 @@ export const sessionPage = Type.Object(
     hasIds: Type.Boolean(),
     /** The names of the members, for a caller that does not follow the stream. */
     members: Type.Optional(Type.Array(Type.Object({ id: Type.Integer(), name: Type.String() }, noExtraKeys))),
+    /** Whether the members are known to have no leader. They then list no sessions, whichever commands they allow. */
+    isQuorumLost: Type.Optional(Type.Boolean()),
     /** Numbers of sessions. `late` includes `disconnected`. These and `withExpiry` leave out the dashboard's own. */
     counts: Type.Object(
       {

@@ -21,9 +21,21 @@ export const findServedBody = Type.Object(
 );
 export type FindServedBody = Static<typeof findServedBody>;
 
+/** The values of the flags with which a command reaches an ensemble after its dashboard has stopped. */
+const plainConnection = Type.Object(
+  { connect: Type.String(), name: orNull(Type.String()), adminPort: orNull(Type.Integer()) },
+  noExtraKeys,
+);
+export type PlainConnection = Static<typeof plainConnection>;
+
 export const findServedResult = Type.Object(
   {
-    served: orNull(Type.Object({ name: Type.String(), chroot: Type.String() }, noExtraKeys)),
+    served: orNull(
+      Type.Object(
+        { name: Type.String(), chroot: Type.String(), plain: Type.Optional(plainConnection) },
+        noExtraKeys,
+      ),
+    ),
     /** If no ensemble matches the connection: the first thing in which the closest one differs. */
     differs: Type.Optional(Type.Enum(['servers', 'chroot', 'credentials', 'settings'])),
   },

@@ -124,3 +124,14 @@ interface CountsOf {
 
 /** The names of the counts that a kind of job can have. */
 export type CountName<Kind extends JobKind = JobKind> = CountsOf[Kind];
+
+/** Codes with which a job lists a znode that has changed since its plan. */
+export const CHANGED_SINCE_CODES: readonly (string | null)[] = [
+  'BADVERSION',
+  'RECREATED',
+  'NODEEXISTS',
+  'NONODE',
+  'NOTEMPTY',
+  'PARENT_CHANGED',
+  'SUBTREE_CHANGED',
+];

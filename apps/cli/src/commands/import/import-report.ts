@@ -75,7 +75,9 @@ export function whyLeftOut({ what, detail }: Partial<Pick<JobItem, 'what' | 'det
   if (code === 'BAD_UPLOAD')
     return findingMeaning({ code: finding, line: Number(line), about: about.join(' '), times: 1 });
   const isFault = line === undefined && Object.hasOwn(FAULT_TEXTS, code);
-  return isFault ? `${code}: ${FAULT_TEXTS[code as FaultCode].meaning}` : (reasonOf(detail) ?? what ?? '');
+  if (!isFault) return reasonOf(detail) ?? what ?? '';
+  // That sentence is about a single write. The job may have written other znodes.
+  return `${code}: ${FAULT_TEXTS[code as FaultCode].meaning.replace(' Nothing was written.', '')}`;
 }
 
 function diffOf({ data, whole }: PlanRow): string[] | undefined {

@@ -3,7 +3,7 @@ import { JSON_FLAG } from '../../flags/flag.ts';
 import { TARGET_FLAGS } from '../../flags/target-flags.ts';
 
 export const FLAGS = {
-  all: { help: 'search every znode below PATH, however large the tree is' },
+  all: { help: 'search every znode below PATH and list every waiter, however many there are' },
   ...JSON_FLAG,
   ...TARGET_FLAGS,
 } as const;
@@ -20,5 +20,6 @@ The search of a large tree is partial, and then says so. Addresses need the four
     'List all locks and elections': 'locks --connect zk1:2181,zk2:2181,zk3:2181',
     'Find the holder of one lock': 'locks /locks/billing --url https://zk.example.com --ensemble prod',
   },
-  exitCodes: '0 listed, even if there are none; 1 failed; 2 invalid arguments; 3 the search was partial.',
+  exitCodes:
+    '0 listed, even if there are none; 1 failed; 2 invalid arguments; 3 the search or the list was partial.',
 };

@@ -40,7 +40,8 @@ export async function run({ flags, operands }: Input<typeof FLAGS>, terminal: Te
     return untilStopped(readLocks(api, path, flags.all === true), options.signal);
   });
   const { atMs, looked, denied } = found;
-  const isPartial = found.isPartial || denied > 0;
+  const unlisted = locks.reduce((sum, lock) => sum + lock.unlisted, 0);
+  const isPartial = found.isPartial || denied > 0 || unlisted > 0;
   if (found.isPartial)
     notes.push(
       `The search was partial. ${t('found.looked', { n: looked })}. To search further, specify a deeper PATH or add --all.`,
@@ -48,6 +49,10 @@ export async function run({ flags, operands }: Input<typeof FLAGS>, terminal: Te
   if (denied > 0)
     notes.push(
       `The search was partial: ${plural(denied, 'subtree is', 'subtrees are')} not readable with these credentials.`,
+    );
+  if (unlisted > 0)
+    notes.push(
+      `${plural(unlisted, 'participant is', 'participants are')} not listed. To list all, add --all.`,
     );
   if (flags.json) terminal.printJson({ time: timeOf(atMs), path, isPartial, scanned: looked, notes, locks });
   else {

@@ -1,5 +1,6 @@
 import { count, plural, undoWriteCount } from '@vivarium/base';
 import {
+  CHANGED_SINCE_CODES,
   type GuardView,
   type JobView,
   protectingPrefix,
@@ -126,7 +127,12 @@ function reportWrite({ undo, warnings = [] }: UndoResult, { print, notify }: Und
 async function reportJob(api: CommandApi, job: JobView, { print, notify }: UndoOptions): Promise<Written> {
   const { state, fault, undo } = job;
   const items = await itemsOf(api, job);
-  const rows = items.flatMap(differenceOf);
+  const hasChanged = countOf(job, 'changedSince') > 0;
+  const rows = items.flatMap((item): ReportRow[] =>
+    hasChanged && item.what === 'failed' && CHANGED_SINCE_CODES.includes(item.detail)
+      ? [{ op: 'skip', path: item.path, warnings: [], reason: 'changed since' }]
+      : differenceOf(item),
+  );
   const undone = countOf(job, 'undone');
   print(`Undid ${plural(undone, 'write')}.`);
   for (const line of rows.flatMap(rowLines)) print(line);

@@ -142,15 +142,16 @@ const STYLES = {
   gap: 'yellow',
 } as const;
 const WITHHELD = {
-  masked: 'masked; to show it, add --reveal',
+  masked: 'masked',
   denied: 'not readable with these credentials',
   gone: 'deleted before it could be read',
 };
 
-export function cellsOf(line: WatchLine): Cell[] {
+export function cellsOf(line: WatchLine, mayReveal: boolean): Cell[] {
   const head = [`${line.time}  `, { text: line.event.padEnd(7), style: STYLES[line.event] }, '  '];
   if ('message' in line) return [...head, line.message];
   const notes = notesOf(line);
+  if (line.withheld === 'masked' && mayReveal) notes.push('to show it, add --reveal');
   const parts = [
     line.path,
     ...(line.version === null ? [] : [`v${line.version}`]),

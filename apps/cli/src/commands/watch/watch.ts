@@ -39,15 +39,18 @@ export async function run({ flags, operands }: Input<typeof FLAGS>, terminal: Te
   const path = znodePath('PATH', operand);
   const via = await targetOf(flags, terminal);
   const { recursive: isRecursive = false, reveal: reveals = false, json } = flags;
-  const print = (line: WatchLine): void => (json ? terminal.printJson(line) : terminal.print(cellsOf(line)));
   // One znode needs only a one-shot watch, which spares a busy ensemble the events of its whole tree.
   const access = isRecursive ? 'observe' : 'read';
   const { stdout } = terminal.streams;
   return terminal.follow((signal) => {
     const drained = async () => stdout.writableNeedDrain && once(stdout, 'drain', { signal });
-    return withApi({ ...inTerminal(via, terminal), access }, (api) =>
-      watchPath(api, { path, isRecursive, reveals, print, drained, signal }),
-    );
+    return withApi({ ...inTerminal(via, terminal), access }, async (api) => {
+      const guard = json ? null : await untilStopped(api.get('GET /api/guard'), signal);
+      const mayReveal = guard?.access?.rights.includes('reveal') !== false;
+      const print = (line: WatchLine): void =>
+        json ? terminal.printJson(line) : terminal.print(cellsOf(line, mayReveal));
+      return watchPath(api, { path, isRecursive, reveals, print, drained, signal });
+    });
   });
 }
 

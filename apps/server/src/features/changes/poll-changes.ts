@@ -90,7 +90,7 @@ async function waitForEvents(source: ChangeSource, { path, recursive }: ChangesQ
   const isWanted = (each: string): boolean => (recursive ? isWithin(each, path) : each === path);
   const untilMs = performance.now() + IDLE_MS;
   for (let seq = after; ;) {
-    const changes = Number.isSafeInteger(seq) ? hub.since(seq) : null;
+    const changes = Number.isSafeInteger(seq) ? hub.retainedSince(seq) : null;
     const events = eventsIn(changes ?? [], seq, isWanted);
     const hasGap =
       changes?.some((each) => each.kind === 'event' && each.event.what === 'changesMissed') ?? true;

@@ -44,9 +44,8 @@ export function holdersOf(line: readonly InLine[]): number {
  * participant waits for the one directly ahead.
  */
 export function waitsFor(line: readonly InLine[], index: number): InLine | null {
-  const ahead = line.slice(0, index);
-  if (line[index]?.access === 'read') return ahead.findLast(({ access }) => access === 'write') ?? null;
-  return ahead.at(-1) ?? null;
+  if (line[index]?.access !== 'read') return line[index - 1] ?? null;
+  return line.slice(0, index).findLast(({ access }) => access === 'write') ?? null;
 }
 
 /** Returns the alias of a session, which the page shows instead of the secret session id. */
@@ -57,7 +56,7 @@ interface LineRead {
   /** Stat of the parent, read with the names; null if a participant has been deleted since. */
   readonly parent: Stat | null;
   readonly line: readonly InLine[];
-  /** Znodes of the participants, by name. Includes only the first participants, as many as the page shows. */
+  /** Znodes of the participants, by name. Includes only those to be listed. */
   readonly nodes: ReadonlyMap<string, NodeFacts>;
   readonly nowMs: number;
   readonly aliasOf: SessionAliasLookup;
@@ -134,7 +133,7 @@ function participants(
   );
   const siblings = [...nodes.values()].map(({ stat }) => stat);
   const result: RecipeParticipant[] = [];
-  for (const [index, { name, number, access }] of line.slice(0, RECIPE_ROWS_MAX).entries()) {
+  for (const [index, { name, number, access }] of line.entries()) {
     const node = nodes.get(name);
     if (node === undefined) continue;
     const { stat } = node;

@@ -52,12 +52,16 @@ export class RecipeReader {
     this.#deps = deps;
   }
 
-  /** Reads the recipe at a path and updates `memory`; null if the znode does not exist. `as` forces a recipe kind. */
+  /**
+   * Reads the recipe at a path and updates `memory`; null if the znode does not exist. `as` forces a recipe kind.
+   * @param participantsMax the most participants of a lock or an election to list
+   */
   async read(
     tree: TreeReader,
     path: string,
     as: RecipeKind | null,
     memory: RecipeMemory,
+    participantsMax = RECIPE_ROWS_MAX,
   ): Promise<RecipeView | null> {
     const [node, examined] = await Promise.all([
       nodeAt(tree, path),
@@ -68,7 +72,9 @@ export class RecipeReader {
     memory.recognised = match;
     const kind = as ?? match?.kind ?? null;
     const facts =
-      kind === null ? ({ kind: 'none' } as const) : await this.#facts(tree, kind, node, examined, memory);
+      kind === null
+        ? ({ kind: 'none' } as const)
+        : await this.#facts(tree, kind, node, examined, memory, participantsMax);
     const reported = as !== null && as !== match?.kind;
     return {
       path,
@@ -86,6 +92,7 @@ export class RecipeReader {
     node: NodeFacts,
     { names, stat }: NodeWithChildren,
     memory: RecipeMemory,
+    participantsMax: number,
   ): Promise<RecipeView['facts']> {
     const { path } = node;
     const { wallMs, aliasOf, endOf } = this.#deps;
@@ -104,9 +111,10 @@ export class RecipeReader {
       tree,
       path,
       line.map(({ name }) => name),
+      participantsMax,
     );
     // Skip participants that were deleted after the children were listed, because they no longer block anybody.
-    const there = line.filter(({ name }, index) => index >= RECIPE_ROWS_MAX || nodes.has(name));
+    const there = line.filter(({ name }, index) => index >= participantsMax || nodes.has(name));
     const parent = there.length === line.length ? stat : null;
     const read = { path, parent, line: there, nodes, nowMs: wallMs(), aliasOf };
     return kind === 'lock' ? lockFacts(read, memory) : electionFacts(read, memory, endOf);
@@ -134,8 +142,9 @@ async function nodesBelow(
   tree: TreeReader,
   path: string,
   names: readonly string[],
+  max = RECIPE_ROWS_MAX,
 ): Promise<ReadonlyMap<string, NodeFacts>> {
-  const listed = names.slice(0, RECIPE_ROWS_MAX);
+  const listed = names.slice(0, max);
   const nodes = await inParallel(listed, READS_IN_FLIGHT, (name) => nodeAt(tree, joinPath(path, name)));
   return new Map(nodes.filter((node) => node !== null).map((node) => [node.name, node]));
 }

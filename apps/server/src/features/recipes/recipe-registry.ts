@@ -6,6 +6,7 @@ import {
   type FoundLocks,
   type FoundRecipes,
   LARGE_ZNODE_SHARE,
+  RECIPE_ROWS_MAX,
   RECIPE_SEARCH_NODES_MAX,
   type RecipeKind,
   type RecipeView,
@@ -209,11 +210,13 @@ export class RecipeRegistry {
     const views = await inParallel(lines, LOCKS_IN_FLIGHT, async (found) => {
       // A tracked recipe knows when its holder took over. Tracking all others would displace those histories.
       if (this.#remembered.has(keyOf({ path: found.path, as: null }))) {
-        return this.view(found.path, null).catch(nullIfDeleted);
+        const view = await this.view(found.path, null).catch(nullIfDeleted);
+        const isCut = view !== null && 'total' in view.facts && view.facts.total > RECIPE_ROWS_MAX;
+        if (!isAll || !isCut) return view;
       }
       const memory = new RecipeMemory(hub.nowMs);
       memory.recognised = found;
-      return this.reader.read(bulk, found.path, null, memory);
+      return this.reader.read(bulk, found.path, null, memory, isAll ? Infinity : RECIPE_ROWS_MAX);
     });
     return { ...search, atMs: hub.nowMs, denied, recipes: views.filter((view) => view !== null) };
   }

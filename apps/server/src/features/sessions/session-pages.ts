@@ -136,14 +136,19 @@ export class SessionPages {
   ): Promise<readonly SessionView[]> {
     const search = readSessionSearch(q);
     const { digits, isWholeId, path } = search;
-    const aliases = await reading.find({
-      ...(isWholeId ? { id: `0x${digits}` } : {}),
-      ...(path === null ? {} : { path }),
-    });
+    const found = new Map(
+      await reading.find({
+        ...(isWholeId ? { id: `0x${digits}` } : {}),
+        ...(path === null ? {} : { path }),
+      }),
+    );
     const texts = new Map(labels.map(({ alias, text }) => [alias, text]));
     const describe = ({ alias, member }: SessionView): string =>
       `${member === null ? '' : this.#deps.nameOf(member)} ${texts.get(alias) ?? ''}`;
-    return matchingSessions(sessions, search, aliases, describe);
+    return matchingSessions(sessions, search, [...found.keys()], describe).map((session) => {
+      const holds = found.get(session.alias);
+      return holds ? { ...session, holds } : session;
+    });
   }
 
   #groups(

@@ -55,6 +55,9 @@ interface SessionSearch {
   readonly path?: string;
 }
 
+/** The alias of a session, and the ephemeral znode by which a search for a path has found it. */
+type SessionMatch = readonly [alias: string, holds: string | null];
+
 /** The sessions at one time. */
 export interface SessionReading {
   readonly readAtMs: number;
@@ -64,8 +67,7 @@ export interface SessionReading {
   /** See `SessionsSnapshot.pauseMs`. */
   readonly pauseMs: number;
   list(withIds: boolean): SessionList;
-  /** Returns the aliases of the matching sessions. */
-  find(search: SessionSearch): Promise<string[]>;
+  find(search: SessionSearch): Promise<SessionMatch[]>;
   /** Returns the same reading with the owners of ephemeral znodes from the tree. Absent if a data source lists them. */
   readonly withOwners?: () => Promise<SessionReading>;
 }
@@ -184,22 +186,27 @@ export class SessionRegistry {
    * Finds sessions without revealing their ids. Only a complete id matches: with prefix matching, a user without the
    * right to end sessions could discover an id digit by digit.
    */
-  async #find(sessions: ReadonlyMap<bigint, MergedSession>, { id, path }: SessionSearch): Promise<string[]> {
+  async #find(
+    sessions: ReadonlyMap<bigint, MergedSession>,
+    { id, path }: SessionSearch,
+  ): Promise<SessionMatch[]> {
     const { aliases, ownIds, ownerOf } = this.#options;
-    const sessionIds = new Set<bigint>();
+    const found = new Map<bigint, string | null>();
     if (id !== undefined) {
       const wanted = BigInt(id);
-      if (sessions.has(wanted) || ownIds().includes(wanted)) sessionIds.add(wanted);
+      if (sessions.has(wanted) || ownIds().includes(wanted)) found.set(wanted, null);
     }
     if (path !== undefined) {
       const mergedSessions = [...sessions.values()].filter(({ ephemerals }) => ephemerals !== null);
-      for (const { id: owner, ephemerals } of mergedSessions)
-        if (ephemerals?.some((each) => isWithin(each, path))) sessionIds.add(owner);
+      for (const { id: owner, ephemerals } of mergedSessions) {
+        const holds = ephemerals?.find((each) => isWithin(each, path));
+        if (holds !== undefined) found.set(owner, holds);
+      }
       // If we have no list of ephemeral nodes for any session, fall back to the znode's `ephemeralOwner`.
       const owner = mergedSessions.length === 0 ? await ownerOf(path) : null;
-      if (owner !== null && nodeKind(owner).kind === 'ephemeral') sessionIds.add(BigInt.asUintN(64, owner));
+      if (owner !== null && nodeKind(owner).kind === 'ephemeral') found.set(BigInt.asUintN(64, owner), path);
     }
-    return [...sessionIds].map((each) => aliases.of(each));
+    return [...found].map(([each, holds]) => [aliases.of(each), holds]);
   }
 
   /**

@@ -1,4 +1,4 @@
-import { COSTLY_WORDS } from '@vivarium/contract';
+import { COSTLY_WORDS, type EnsembleView } from '@vivarium/contract';
 import { hex64 } from '@vivarium/jute';
 import type { EnsembleRules } from '../../auth/access/rules.ts';
 import { requireReveal } from '../../auth/access/visibility.ts';
@@ -19,12 +19,18 @@ interface SessionRouteDeps {
   readonly sessionPages: SessionPages;
   readonly load: LoadMeter;
   readonly fourLetter: FourLetterClient;
-  readonly viewModel: { readonly nameOf: (member: number) => string };
+  readonly viewModel: {
+    readonly nameOf: (member: number) => string;
+    readonly view: () => Pick<EnsembleView, 'verdict'>;
+  };
   readonly aliases: SessionAliases;
   readonly may: EnsembleAuthorizer;
   readonly rules: () => EnsembleRules;
   readonly wallMs: () => number;
 }
+
+const isLeaderless = (verdict: EnsembleView['verdict']): boolean =>
+  (verdict.kind === 'noQuorum' || verdict.kind === 'electing') && !verdict.isUncertain && !verdict.isPartial;
 
 export const sessionRoutes = ({
   sessions,
@@ -42,6 +48,7 @@ export const sessionRoutes = ({
     'POST /api/sessions/page': async ({ body, principal }) => ({
       ...(await sessionPages.page(body, may(principal, 'operate'))),
       members: fourLetter.members.map(({ id }) => ({ id, name: viewModel.nameOf(id) })),
+      isQuorumLost: isLeaderless(viewModel.view().verdict),
     }),
     'GET /api/sessions/blast': ({ query, principal }) =>
       sessions.blast(query.alias, may(principal, 'operate')),

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { type ChangeSource, pollChanges } from '../../../src/features/changes/poll-changes.ts';
+import { StreamHub } from '../../../src/stream/hub.ts';
 
 it.each([
   { limit: 'changes', count: 2_100, data: '' },
@@ -16,7 +17,12 @@ it.each([
       })),
     ];
     const source = {
-      hub: { stream: 's', seq: published.length, nowMs: 0, since: (seq: number) => published.slice(seq) },
+      hub: {
+        stream: 's',
+        seq: published.length,
+        nowMs: 0,
+        retainedSince: (seq: number) => published.slice(seq),
+      },
       view: () => ({ client: { state: 'connected' }, watchKind: 'recursive watch' }),
       read: async () => ({ stat: { mzxid: '0x2' }, data }),
     } as unknown as ChangeSource;
@@ -27,3 +33,20 @@ it.each([
     expect([rest.hasGap, first.changes.length - 1 + rest.changes.length]).toEqual([false, count]);
   },
 );
+
+it('reports no gap and loses no change when only the pages must reload, as after members were discovered', async () => {
+  const hub = new StreamHub(() => 0);
+  const source = {
+    hub,
+    view: () => ({ client: { state: 'connected' }, watchKind: 'recursive watch' }),
+    read: async () => ({ stat: { mzxid: '0x2' }, data: '' }),
+  } as unknown as ChangeSource;
+  const { cursor } = await pollChanges(source, { path: '/app' });
+  hub.publish({ kind: 'znode', change: 'changed', path: '/app', stat: null });
+  const before = hub.seq;
+  hub.renew();
+  const polled = await pollChanges(source, { path: '/app', cursor: cursor! });
+  hub.close();
+  expect(polled).toMatchObject({ hasGap: false, changes: [{ change: 'changed', path: '/app' }] });
+  expect([hub.since(before), hub.since(hub.seq)]).toEqual([null, []]);
+});

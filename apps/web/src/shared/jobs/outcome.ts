@@ -1,17 +1,6 @@
-import type { Fault, JobItem, JobView } from '@vivarium/contract';
+import { CHANGED_SINCE_CODES, type Fault, type JobItem, type JobView } from '@vivarium/contract';
 import { wroteNothing } from '../guard/write-outcome.ts';
 import { type Counts, isCount, sumOf } from './plan-counts.ts';
-
-/** Codes with which a job lists a znode that has changed since its plan. */
-const CHANGED: readonly (string | null)[] = [
-  'BADVERSION',
-  'RECREATED',
-  'NODEEXISTS',
-  'NONODE',
-  'NOTEMPTY',
-  'PARENT_CHANGED',
-  'SUBTREE_CHANGED',
-];
 
 /**
  * Returns a job's counts with each znode in one of them. Except in a clean-up, the server counts a changed znode as
@@ -28,7 +17,7 @@ export function resultCounts({ kind, counts }: JobView): Counts {
 /** Whether an item is a znode that the job left alone because somebody had changed it. */
 export function isChangedItem({ counts }: JobView, { what, detail }: JobItem): boolean {
   if (what === 'changedSince') return true;
-  return what === 'failed' && CHANGED.includes(detail) && sumOf(counts, 'changedSince') > 0;
+  return what === 'failed' && CHANGED_SINCE_CODES.includes(detail) && sumOf(counts, 'changedSince') > 0;
 }
 
 /** Whether a job has left something undone. */
