@@ -76,7 +76,9 @@ it('locks says that its search was partial if a parent is too wide or unreadable
 
 it('locks exits with 3 if it leaves out waiters, and lists all of them with --all', async () => {
   const { zk, vivarium } = await stockServer();
-  await Promise.all(Array.from({ length: 250 }, () => zk.create('/app/lock-', '', { mode: 'ephemeralSequential' })));
+  await Promise.all(
+    Array.from({ length: 250 }, () => zk.create('/app/lock-', '', { mode: 'ephemeralSequential' })),
+  );
   const locks = async (...args: string[]) => {
     const { code, stdout } = await vivarium('locks', '/app', '--json', ...args).ended;
     const [{ waiters, unlisted }] = JSON.parse(stdout).locks;
@@ -105,12 +107,22 @@ it('clients names a lost quorum instead of the whitelist', async () => {
   await expect.poll(async () => (await report()).state).toBe('serving');
   for (const member of [1, 2]) await desktop.ask('/ensemble/control', { action: 'kill', member });
   const { url, token } = JSON.parse(readFileSync(join(desktop.dataDir, 'vivarium.lock'), 'utf8'));
-  const clients = () => start(['clients', '--url', url, '--ensemble', 'local'], { VIVARIUM_TOKEN: token }).ended;
-  await expect.poll(async () => (await clients()).stderr).toMatch(/^(?!.*whitelist).*The ensemble has no quorum/s);
+  const clients = () =>
+    start(['clients', '--url', url, '--ensemble', 'local'], { VIVARIUM_TOKEN: token }).ended;
+  await expect
+    .poll(async () => (await clients()).stderr)
+    .toMatch(/^(?!.*whitelist).*The ensemble has no quorum/s);
 });
 
 it('watch suggests --reveal only to a user who may use it', () => {
-  const line = { time: '', event: 'current', path: '/key', version: 0, value: null, withheld: 'masked' } as const;
+  const line = {
+    time: '',
+    event: 'current',
+    path: '/key',
+    version: 0,
+    value: null,
+    withheld: 'masked',
+  } as const;
   expect([true, false].map((mayReveal) => cellsOf(line, mayReveal).at(-1))).toEqual([
     '/key  v0  (masked; to show it, add --reveal)',
     '/key  v0  (masked)',

@@ -21,7 +21,7 @@ interface SessionRouteDeps {
   readonly fourLetter: FourLetterClient;
   readonly viewModel: {
     readonly nameOf: (member: number) => string;
-    readonly view: () => Pick<EnsembleView, 'verdict'>;
+    readonly view: () => Pick<EnsembleView, 'standing'>;
   };
   readonly aliases: SessionAliases;
   readonly may: EnsembleAuthorizer;
@@ -29,7 +29,7 @@ interface SessionRouteDeps {
   readonly wallMs: () => number;
 }
 
-const isLeaderless = (verdict: EnsembleView['verdict']): boolean =>
+const isLeaderless = ({ verdict }: EnsembleView['standing']): boolean =>
   (verdict.kind === 'noQuorum' || verdict.kind === 'electing') && !verdict.isUncertain && !verdict.isPartial;
 
 export const sessionRoutes = ({
@@ -48,7 +48,7 @@ export const sessionRoutes = ({
     'POST /api/sessions/page': async ({ body, principal }) => ({
       ...(await sessionPages.page(body, may(principal, 'operate'))),
       members: fourLetter.members.map(({ id }) => ({ id, name: viewModel.nameOf(id) })),
-      isQuorumLost: isLeaderless(viewModel.view().verdict),
+      isQuorumLost: isLeaderless(viewModel.view().standing),
     }),
     'GET /api/sessions/blast': ({ query, principal }) =>
       sessions.blast(query.alias, may(principal, 'operate')),
