@@ -75,8 +75,11 @@ async function follow(
           for (const [seq, job] of wanted)
             if (job === line.job && seq < Number(line.seq)) approvals.set(seq, String(line.at));
         if (opening !== undefined && Number(opening) > position.seq) return Number(opening);
-        for (let seq = Number(of); seq < Number(of) + Number(count); seq += 1)
-          if (wanted.delete(seq)) outcomes.set(seq, { outcome: JSON.parse(outcome), path: JSON.parse(path) });
+        if (of === undefined) continue;
+        const [first, next] = [Number(of), Number(of) + Number(count)];
+        for (const seq of next === first + 1 ? [first] : wanted.keys())
+          if (seq >= first && seq < next && wanted.delete(seq))
+            outcomes.set(seq, { outcome: JSON.parse(outcome), path: JSON.parse(path) });
       }
       if (!wanted.has(position.seq)) return position.seq;
     }

@@ -9,6 +9,7 @@ export const FIRST_HASH = '0'.repeat(64);
 const END_BYTES = 149;
 /** Length of the suffix `,"hash":"…"}`. The hash is computed with this suffix replaced by `}`. */
 const HASH_BYTES = 75;
+const EXACT_FROM_VERSION = 3;
 const SEAL_BYTES = Buffer.from(SEAL_MARK);
 const BRACE = 0x7d;
 const NEWLINE = 0x0a;
@@ -36,18 +37,23 @@ export function parseChainLink(line: string): ChainLink | null {
  */
 export class ChainCheck {
   lines = 0;
-  torn = 0;
   firstBrokenLine: number | null = null;
   lastHash = FIRST_HASH;
   /** Number of the first unparsable line after the last parsed record; null if there is no such line. */
   #tornLine: number | null = null;
-  /** The lines of writes that are waiting for their seal. */
+  /** The lines since the last record. Its successor may seal them. */
   #unsealed: string[] = [];
+  #torn = 0;
   /** Hash of a record that the log must contain; null once that record was seen. */
   awaited: string | null;
 
   constructor(awaited = FIRST_HASH) {
     this.awaited = awaited === FIRST_HASH ? null : awaited;
+  }
+
+  /** Number of lines that are neither records nor sealed by one. */
+  get torn(): number {
+    return this.#torn + this.#unsealed.length;
   }
 
   /** Verifies each line in `bytes`. The buffer must hold whole lines, but the last line feed may be missing. */
@@ -63,27 +69,31 @@ export class ChainCheck {
   add(line: string): void {
     if (line === '') return;
     this.lines += 1;
-    if (line.startsWith(WRITE_START)) {
-      this.#unsealed.push(`${line}\n`);
-      return;
-    }
-    const record = parseChainLink(line) as (ChainLink & { readonly prev?: string }) | null;
+    const isWrite = line.startsWith(WRITE_START);
+    const record = (isWrite ? null : parseChainLink(line)) as (ChainLink & { readonly prev?: string }) | null;
     if (record === null) {
-      this.torn += 1;
+      this.#unsealed.push(`${line}\n`);
+      if (isWrite) return;
       this.#tornLine ??= this.lines;
+      // A crash leaves no complete object, and readers would take this one for a record.
+      if (parseObject(line) !== null) this.firstBrokenLine ??= this.lines;
       return;
     }
     this.#checkSeal(record);
     const { hash: own, ...body } = record;
     if (body.prev !== this.lastHash) this.firstBrokenLine ??= this.#tornLine ?? this.lines;
-    if (hash('sha256', JSON.stringify(body)) !== own) this.firstBrokenLine ??= this.lines;
+    // Readers find seals and their outcomes by their text, so an equivalent spelling is a change too.
+    const isExact = Number(body.v) >= EXACT_FROM_VERSION;
+    const text = JSON.stringify(body);
+    if (hash('sha256', text) !== own || (isExact && line !== `${text.slice(0, -1)},"hash":"${own}"}`))
+      this.firstBrokenLine ??= this.lines;
     this.#advance(own);
   }
 
-  /** Checks the writes that a record seals. Any others before it were cut off from their seal by a crash. */
+  /** Checks the lines that a record seals, whatever they contain. Any others before it are the remains of a crash. */
   #checkSeal({ writes, writesSha256 }: ChainLink): void {
     const sealed = typeof writes === 'number' ? this.#unsealed.splice(-writes) : null;
-    this.torn += this.#unsealed.length;
+    this.#torn += this.#unsealed.length;
     this.#unsealed = [];
     if (sealed !== null && hash('sha256', sealed.join('')) !== writesSha256)
       this.firstBrokenLine ??= this.lines - sealed.length;

@@ -97,9 +97,11 @@ export async function* entriesBack(file: string, end?: number): AsyncGenerator<E
         continue;
       }
       if (batch !== null) entries.push(batch);
-      batch = line.includes(SEAL_MARK) ? line : null;
-      if (batch !== null) missing = numbersTakenBy(parseObject(line) ?? {});
-      else if (!line.startsWith(WRITE_START)) entries.push(line);
+      batch = null;
+      if (line.startsWith(WRITE_START)) continue;
+      const seal = line.includes(SEAL_MARK) ? parseObject(line) : null;
+      if (seal === null) entries.push(line);
+      else [batch, missing] = [line, numbersTakenBy(seal)];
     }
     if (batch !== null && (missing === 0 || from === 0)) {
       entries.push(batch);

@@ -117,3 +117,37 @@ it('loses only the damaged write of a batch', async () => {
   await replaceLog((await linesOfLog()).with(2, '\0\0\0'));
   expect(await allRecords()).toMatchObject(expected.toSpliced(2, 1));
 });
+
+it('either breaks the chain or leaves the records unchanged, whatever line is inserted or respelled', async () => {
+  const expected = await record(1, 3, 2);
+  const lines = await linesOfLog();
+  const forged = '"op":"create","path":"/forged","job":"j1"';
+  const insertions = [
+    ['x'],
+    ['x', 'x', 'x'],
+    ['x "kind":"batch"'],
+    [`{${forged},"kind":"write"}`],
+    [`{"seq":2,${forged},"kind":"write"}`],
+    [`{"kind":"write",${forged}}`],
+    [`{"kind":"write",${forged}}`, '{"kind":"write","kind":"batch","seq":2,"writes":1}'],
+  ];
+  const edits = lines.flatMap((line, at) => [
+    ...insertions.map((inserted) => lines.toSpliced(at + 1, 0, ...inserted)),
+    lines.with(at, line.replace('"kind":', '"kind": ')),
+    lines.with(at, ` ${line}`),
+  ]);
+  for (const edited of edits) {
+    await replaceLog(edited);
+    const { firstBrokenLine: broken, torn } = await checkAudit(base);
+    if (broken !== null) continue;
+    expect(await allRecords(), edited.join('\n')).toMatchObject(expected);
+    expect(torn).toBe(edited.length - lines.length);
+    expect(torn).toBeGreaterThan(0);
+  }
+});
+
+it('is not slowed down by the count of an outcome', async () => {
+  const expected = await record(2);
+  await replaceLog((await linesOfLog()).map((line) => line.replace('"count":2', '"count":1000000000000')));
+  expect(await allRecords()).toMatchObject(expected);
+});
