@@ -5,7 +5,6 @@ import type { Fault } from '@vivarium/contract';
 import { FaultError, tooLarge } from '../../base/faults.ts';
 import { SerialQueue } from '../../base/serial-queue.ts';
 import type { UploadChoice } from './parsed-node.ts';
-import { isSmallExport } from './small-export.ts';
 import { type Conversion, convertUpload } from './upload-file.ts';
 
 const PROGRAM = new URL('./upload-process.ts', import.meta.url);
@@ -26,7 +25,6 @@ const queues = { viewers: new SerialQueue(), others: new SerialQueue() };
 /**
  * Runs `convertUpload` in a process of its own, with the same heap limit as this one. So no file can block or end the
  * server. A worker thread would not do: if it fills its heap with a large allocation, the whole process ends.
- * Only an editor's small export is converted here, because starting the process would take longer than reading it.
  *
  * @throws the errors of `convertUpload`; disk errors such as DISK_FULL; TOO_LARGE if memory or time run out
  */
@@ -36,10 +34,9 @@ export function convertApart(
   choice: UploadChoice = {},
   isByViewer = false,
 ): Promise<Conversion> {
-  return queues[isByViewer ? 'viewers' : 'others'].run(async () => {
-    if (!isByViewer && (await isSmallExport(from, choice))) return convertUpload(from, to, choice);
-    return run(from, to, choice).finally(() => rm(`${to}.scratch`, { force: true }));
-  });
+  return queues[isByViewer ? 'viewers' : 'others'].run(() =>
+    run(from, to, choice).finally(() => rm(`${to}.scratch`, { force: true })),
+  );
 }
 
 /**

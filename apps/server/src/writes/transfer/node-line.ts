@@ -29,7 +29,7 @@ export function aclText({ scheme, id, perms }: AclView): string {
 /** Parses `scheme:id:permissions`; the id may contain colons. Null if it is invalid. */
 export function aclOf(text: string): AclView | null {
   if (text === OPEN_TEXT) return { scheme: 'world', id: 'anyone', perms: Perms.all };
-  const [, scheme = '', id = '', letters = ''] = /^([^:]+):(.*):\s*([cdrwa]*)\s*$/is.exec(text) ?? [];
+  const [, scheme = '', id = '', letters = ''] = /^([^:]+):(.*):\s*(?:([cdrwa]+)\s*)?$/is.exec(text) ?? [];
   let perms = 0;
   for (const letter of letters.toLowerCase()) perms |= PERMISSIONS[letter] ?? 0;
   return aclEntry(scheme, id, perms);
