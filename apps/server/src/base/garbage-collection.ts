@@ -1,3 +1,4 @@
+import { performance } from 'node:perf_hooks';
 import { getHeapStatistics, setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 
@@ -45,12 +46,20 @@ export function limitHeapGrowth(): void {
 /** A job is large from this number of znodes, or if the process grows by this much while it runs, bytes. */
 export const LARGE_JOB_ZNODES = 2_000;
 const LARGE_JOB_BYTES = 67_108_864;
-/** The next job would only take the memory again. One usually follows a job that reads, such as a preview. */
+/** Delay before memory is released, by the kind of the last job, ms. A preview is usually followed by its job. */
 const RELEASE_AFTER_MS = { writes: 1_000, reads: 20_000 };
-/** Collecting a larger heap at once would stop the monitoring for too long, bytes. */
-const RELEASED_HEAP_MAX = 268_435_456;
+/** A full collection stops the process for longer the more is live. The heap before the jobs is an estimate of that. */
+const HEAP_BEFORE_MAX = 100_663_296;
+const HEAP_AFTER_MAX = 268_435_456;
+/** The release waits until the event loop is busy for less than this share of the delay. */
+const IDLE_UTILIZATION = 0.2;
 
-const jobs = { running: 0, isReleaseDue: false, timer: undefined as NodeJS.Timeout | undefined };
+const jobs = {
+  running: 0,
+  isReleaseDue: false,
+  heapBefore: 0,
+  timer: undefined as NodeJS.Timeout | undefined,
+};
 let isMemoryKept = false;
 
 /** Turns off the release of memory after jobs. A command would only be delayed by it, because its process ends soon. */
@@ -64,19 +73,29 @@ export function keepJobMemory(): void {
  */
 export function trackJobMemory(kind: keyof typeof RELEASE_AFTER_MS): (znodes: number) => void {
   const before = process.memoryUsage.rss();
+  const heap = getHeapStatistics().used_heap_size;
+  jobs.heapBefore = jobs.running > 0 || jobs.isReleaseDue ? Math.min(jobs.heapBefore, heap) : heap;
   jobs.running += 1;
   clearTimeout(jobs.timer);
   return (znodes) => {
     jobs.running -= 1;
     jobs.isReleaseDue ||= znodes >= LARGE_JOB_ZNODES || process.memoryUsage.rss() - before >= LARGE_JOB_BYTES;
-    if (jobs.isReleaseDue && jobs.running === 0)
-      jobs.timer = setTimeout(releaseMemory, RELEASE_AFTER_MS[kind]).unref();
+    if (jobs.isReleaseDue && jobs.running === 0) releaseWhenIdle(RELEASE_AFTER_MS[kind]);
   };
+}
+
+function releaseWhenIdle(delayMs: number): void {
+  const since = performance.eventLoopUtilization();
+  jobs.timer = setTimeout(() => {
+    if (performance.eventLoopUtilization(since).utilization < IDLE_UTILIZATION) releaseMemory();
+    else releaseWhenIdle(delayMs);
+  }, delayMs).unref();
 }
 
 function releaseMemory(): void {
   jobs.isReleaseDue = false;
-  if (isMemoryKept || getHeapStatistics().used_heap_size > RELEASED_HEAP_MAX) return;
+  if (isMemoryKept || jobs.heapBefore > HEAP_BEFORE_MAX) return;
+  if (getHeapStatistics().used_heap_size > HEAP_AFTER_MAX) return;
   if (isTunedByUser(process.execArgv, process.env.NODE_OPTIONS)) return;
   // Only contexts that are created while the flag is set have the function. This flavor also shrinks the heap.
   setFlagsFromString('--expose-gc');

@@ -22,23 +22,38 @@ it.each([
   expect(chooseFleetFlags(execArgv, nodeOptions)).toEqual([]);
 });
 
-it('shrinks the heap after a large job, but not while another job runs', () => {
+it.each([
+  ['shrinks the heap after a large job', true, '', 'await sleep(2_300)'],
+  ['keeps the heap while another job runs', false, "trackJobMemory('writes')", 'await sleep(1_300)'],
+  [
+    'keeps a large heap',
+    false,
+    'globalThis.live = Array.from({ length: 3e6 }, (_, n) => ({ n }))',
+    'await sleep(1_300)',
+  ],
+  [
+    'keeps the heap of a busy process',
+    false,
+    '',
+    'for (const end = Date.now() + 1_300; Date.now() < end;) await turn()',
+  ],
+])('%s', (_, isReleased, prepare, wait) => {
   const module = new URL('../../src/base/garbage-collection.ts', import.meta.url).href;
   const script = `
     const { trackJobMemory, LARGE_JOB_ZNODES } = await import(${JSON.stringify(module)});
-    const { mock } = await import('node:test');
-    mock.timers.enable({ apis: ['setTimeout'] });
-    const [endLarge, endSmall] = [trackJobMemory('writes'), trackJobMemory('writes')];
-    let kept = Array.from({ length: 1e6 }, (_, n) => ({ n }));
-    kept = null;
-    const heaps = [() => endLarge(LARGE_JOB_ZNODES), () => endSmall(1)].map((end) => {
-      end();
-      mock.timers.tick(1_000);
-      return process.memoryUsage().heapTotal;
-    });
-    console.log(heaps[1] / heaps[0], typeof gc);`;
+    const { setTimeout: sleep, setImmediate: turn } = await import('node:timers/promises');
+    const { PerformanceObserver, constants } = await import('node:perf_hooks');
+    ${prepare};
+    let isCollected = false;
+    new PerformanceObserver((list) => {
+      const { NODE_PERFORMANCE_GC_FLAGS_ALL_AVAILABLE_GARBAGE: all } = constants;
+      isCollected ||= list.getEntries().some(({ detail }) => detail.flags & all);
+    }).observe({ entryTypes: ['gc'] });
+    await turn();
+    trackJobMemory('writes')(LARGE_JOB_ZNODES);
+    ${wait};
+    await sleep(50);
+    console.log(isCollected, typeof gc);`;
   const { stdout } = spawnSync(process.execPath, ['--input-type=module', '-e', script], { encoding: 'utf8' });
-  const [ratio, type] = stdout.trim().split(' ');
-  expect(Number(ratio)).toBeLessThan(0.5);
-  expect(type).toBe('undefined');
+  expect(stdout.trim()).toBe(`${isReleased} undefined`);
 });
