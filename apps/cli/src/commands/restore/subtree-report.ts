@@ -61,12 +61,14 @@ function rowLine({ op, path, data, acl, what, detail, warnings }: PlanRow): stri
 export function previewLines(preview: JobView, rows: readonly PlanRow[], prunes: boolean): string[] {
   const of = (name: CountName): string => count(countOf(preview, name));
   const others = rows.filter(({ op }) => op !== 'delete');
+  const system = countOf(preview, 'skippedSystem');
+  const ofKeeper = system === 0 ? '' : `, ${count(system)} skipped in Keeper's system tree`;
   const later = prunes ? `, ${of('delete')} to delete.` : '. Znodes created later will be kept.';
   return [
     ...others.slice(0, ROWS_SHOWN).map(rowLine),
     ...(others.length > ROWS_SHOWN ? [`  … showing only the first ${ROWS_SHOWN} steps`] : []),
     ...rows.filter(({ op }) => op === 'delete').map(rowLine),
-    `${of('create')} to create, ${of('change')} to change, ${of('same')} unchanged, ${of('skipped')} ephemeral${later}`,
+    `${of('create')} to create, ${of('change')} to change, ${of('same')} unchanged, ${count(countOf(preview, 'skipped') - system)} ephemeral${ofKeeper}${later}`,
     ...leftOutLines(preview),
     ...warningLines(preview, 'restore'),
   ];

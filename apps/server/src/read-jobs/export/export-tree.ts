@@ -9,7 +9,7 @@ import {
   type TextExportedNode,
   type TextExportHead,
 } from '@vivarium/contract';
-import { PACKED, packIfLarge, streamStored } from '../../storage/files/packed-lines.ts';
+import { packedPathsOf, packIfLarge, streamStored } from '../../storage/files/packed-lines.ts';
 import type { MaskPredicate } from '../../tree/masked-tree.ts';
 import { statViewOf } from '../../tree/stat-view.ts';
 import { exportFileOf } from '../../writes/jobs/export-file.ts';
@@ -38,7 +38,7 @@ export async function exportTree(job: Job<'export'>, context: ReadJobContext): P
   };
   const chunks = await exportedNodes(job, context, (path) => miss(path, 'PROTECTED'));
   const filePath = join(context.jobs.folder(job.id), exportFileOf(job.spec));
-  await rm(filePath + PACKED, { force: true });
+  for (const earlier of packedPathsOf(filePath)) await rm(earlier, { force: true });
   const file = await open(filePath, 'w', 0o600);
   const writer = new ExportWriter(file);
   const flush = async (): Promise<void> => {

@@ -7,29 +7,36 @@ import { pipeline, type Readable } from 'node:stream';
 import { constants, createZstdCompress, createZstdDecompress } from 'node:zlib';
 import { nullIfSystemError, rename, syncDirectory } from '@vivarium/platform';
 import { reportProblem } from './data-file.ts';
-import { type LineChunk, readOn } from './whole-lines.ts';
+import { type LineChunk, readOn, wholeLinesOf } from './whole-lines.ts';
 
 export const PACKED = '.zst';
 const PACKED_FROM_BYTES = 4_194_304;
 /** Longer lines consist mostly of values, which take long to compress and may not shrink. */
 const AVERAGE_LINE_BYTES_MAX = 2_048;
 const CHUNK = 262_144;
-const NEWLINE = 0x0a;
 const PARAMS = { [constants.ZSTD_c_compressionLevel]: 1, [constants.ZSTD_c_checksumFlag]: 1 };
 
-/** Compresses a complete file with about this many lines, if that pays. The file stays as it is if the disk fails. */
+/** Returns the paths of a file's compressed form, and of the draft that a crash during compression leaves. */
+export function packedPathsOf(path: string): [packed: string, draft: string] {
+  return [path + PACKED, `${path}${PACKED}.draft`];
+}
+
+/**
+ * Compresses a complete file if it is large and its lines are short. After a disk error, it stays uncompressed.
+ * @param lines the approximate number of its lines
+ */
 export async function packIfLarge(path: string, lines: number): Promise<void> {
   const size = (await stat(path).catch(nullIfSystemError))?.size ?? 0;
   if (size < PACKED_FROM_BYTES || size > lines * AVERAGE_LINE_BYTES_MAX) return;
-  const draft = `${path}${PACKED}.draft`;
+  const [packed, draft] = packedPathsOf(path);
   try {
     await compress(path, draft);
-    await rename(draft, path + PACKED);
+    await rename(draft, packed);
     await syncDirectory(dirname(path));
     await rm(path);
   } catch (error) {
     nullIfSystemError(error);
-    for (const each of [draft, path + PACKED]) await rm(each, { force: true }).catch(nullIfSystemError);
+    for (const each of [draft, packed]) await rm(each, { force: true }).catch(nullIfSystemError);
   }
 }
 
@@ -59,22 +66,10 @@ export function readStored(path: string): AsyncGenerator<LineChunk> {
 }
 
 async function* readPacked(path: string): AsyncGenerator<LineChunk> {
-  let rest: Buffer[] = [];
-  let from = 0;
   try {
-    for await (const chunk of streamStored(path) as AsyncIterable<Buffer>) {
-      const end = chunk.lastIndexOf(NEWLINE) + 1;
-      if (end > 0) {
-        const bytes = Buffer.concat([...rest, chunk.subarray(0, end)]);
-        yield { from, bytes };
-        from += bytes.length;
-        rest = [];
-      }
-      if (end < chunk.length) rest.push(chunk.subarray(end));
-    }
+    yield* wholeLinesOf(streamStored(path));
   } catch (error) {
     const isCorrupt = /^Z(STD)?_/.test((error as NodeJS.ErrnoException).code ?? '');
     throw isCorrupt ? reportProblem(path, 'damaged').refusal : error;
   }
-  if (rest.length > 0) yield { from, bytes: Buffer.concat(rest) };
 }

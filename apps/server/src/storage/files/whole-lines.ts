@@ -18,27 +18,38 @@ export interface LineChunk {
 /**
  * Reads a file from an offset to its end in chunks of complete lines. The last line may lack its line feed.
  */
-export async function* readOn(path: string, from = 0): AsyncGenerator<LineChunk> {
+export function readOn(path: string, from = 0): AsyncGenerator<LineChunk> {
+  return wholeLinesOf(chunksOf(path, from), from);
+}
+
+async function* chunksOf(path: string, from: number): AsyncGenerator<Buffer> {
   await using file = await open(path, 'r');
+  for (let at = from; ;) {
+    const chunk = await readAt(file, at, CHUNK);
+    if (chunk.length === 0) return;
+    yield chunk;
+    at += chunk.length;
+  }
+}
+
+/** Regroups bytes into chunks of complete lines. `from` is the offset of the first byte. */
+export async function* wholeLinesOf(chunks: AsyncIterable<Buffer>, from = 0): AsyncGenerator<LineChunk> {
   let rest: Buffer[] = [];
   let restBytes = 0;
   let at = from;
-  for (;;) {
-    const chunk = await readAt(file, at, CHUNK);
+  for await (const chunk of chunks) {
     const end = chunk.lastIndexOf(NEWLINE) + 1;
-    if (chunk.length > 0 && end === 0) {
-      at += chunk.length;
+    if (end === 0) {
       restBytes += chunk.length;
       if (restBytes <= LINE_BYTES_MAX) rest.push(chunk);
-      continue;
+    } else {
+      yield { from: at - restBytes, bytes: Buffer.concat([...rest, chunk.subarray(0, end)]) };
+      rest = [chunk.subarray(end)];
+      restBytes = chunk.length - end;
     }
-    const bytes = Buffer.concat([...rest, chunk.subarray(0, end)]);
-    if (bytes.length > 0) yield { from: at - restBytes, bytes };
-    if (chunk.length === 0) return;
-    rest = [chunk.subarray(end)];
-    restBytes = chunk.length - end;
     at += chunk.length;
   }
+  if (restBytes > 0) yield { from: at - restBytes, bytes: Buffer.concat(rest) };
 }
 
 /** Reads a file backwards from an offset, or from its end, in chunks of complete lines. */

@@ -32,6 +32,8 @@ import { planCounters } from './counter-steps.ts';
 const IN_FLIGHT = 512;
 /** A batch ends once its new values, and the present ones that it is expected to read, are this large. */
 const BATCH_BYTES = 4_194_304;
+/** Most znodes in a batch until the sizes of half as many present values are known. */
+const UNSAMPLED_MAX = 128;
 
 export interface TargetOptions {
   readonly read: CurrentReader;
@@ -91,6 +93,7 @@ export class TargetPlanner {
   #hasBegun = false;
   /** Average size of the present values in the last batch. */
   #presentBytes = 0;
+  #hasSample = false;
 
   constructor(draft: PlanDraft, options: TargetOptions) {
     this.#draft = draft;
@@ -108,7 +111,7 @@ export class TargetPlanner {
     for (const node of given) {
       batch.push(node);
       bytes += (node.data?.length ?? 0) + this.#presentBytes;
-      if (bytes < BATCH_BYTES) continue;
+      if (bytes < BATCH_BYTES && (this.#hasSample || batch.length < UNSAMPLED_MAX)) continue;
       await this.#addBatch(batch);
       [batch, bytes] = [[], 0];
     }
@@ -129,6 +132,7 @@ export class TargetPlanner {
     const sizes = [...currentNodes.values()].map((each) =>
       each !== 'NOAUTH' && each?.value.is === 'known' ? each.stat.dataLength : 0,
     );
+    this.#hasSample ||= sizes.length >= UNSAMPLED_MAX / 2;
     if (sizes.length > 0) this.#presentBytes = sizes.reduce((sum, size) => sum + size) / sizes.length;
     for (const node of nodes) {
       if (node.isImplied && this.#parents.has(node.path)) continue;

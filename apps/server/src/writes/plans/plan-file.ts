@@ -7,7 +7,7 @@ import Type, { type Static } from 'typebox';
 import { apiError } from '../../base/faults.ts';
 import { reportProblem } from '../../storage/files/data-file.ts';
 import { JsonFile } from '../../storage/files/json-file.ts';
-import { PACKED, packIfLarge, readStored, storedPathOf } from '../../storage/files/packed-lines.ts';
+import { packedPathsOf, packIfLarge, readStored, storedPathOf } from '../../storage/files/packed-lines.ts';
 import type { PlannedStep } from './step.ts';
 
 const STEPS_FILE = 'steps.jsonl';
@@ -147,7 +147,7 @@ export async function prunePlans(dirs: readonly string[]): Promise<void> {
   const sizes = await Promise.all(dirs.map(sizeOf));
   let bytes = 0;
   for (const [index, dir] of dirs.entries()) {
-    if (bytes > RETAINED_BYTES_MAX) await rm(stepsPathIn(dir), { force: true });
+    if (bytes > RETAINED_BYTES_MAX) await removeSteps(dir);
     bytes += sizes[index] ?? 0;
   }
 }
@@ -156,12 +156,24 @@ function stepsPathIn(dir: string): string {
   return storedPathOf(join(dir, STEPS_FILE));
 }
 
+function stepFilesIn(dir: string): string[] {
+  const path = join(dir, STEPS_FILE);
+  return [path, ...packedPathsOf(path)];
+}
+
+/** Returns the space that the steps take in all their forms; null if there are none. */
 async function sizeOf(dir: string): Promise<number | null> {
-  return (await stat(stepsPathIn(dir)).catch(nullIf(...MISSING)))?.size ?? null;
+  const files = await Promise.all(stepFilesIn(dir).map((path) => stat(path).catch(nullIf(...MISSING))));
+  return files.some(Boolean) ? files.reduce((sum, file) => sum + (file?.size ?? 0), 0) : null;
+}
+
+async function removeSteps(dir: string): Promise<void> {
+  // The draft goes first, so that it never remains alone.
+  for (const path of stepFilesIn(dir).reverse()) await rm(path, { force: true });
 }
 
 async function clear(dir: string): Promise<void> {
   await makeFolder(dir);
-  const steps = join(dir, STEPS_FILE);
-  for (const path of [summaryFile(dir).path, steps, steps + PACKED]) await rm(path, { force: true });
+  await rm(summaryFile(dir).path, { force: true });
+  await removeSteps(dir);
 }

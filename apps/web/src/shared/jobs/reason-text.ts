@@ -1,4 +1,4 @@
-import type { JobItem } from '@vivarium/contract';
+import { type JobItem, skipCountOf } from '@vivarium/contract';
 import type { TranslateTransfer } from '../transfer/en.ts';
 import { failedLineText } from '../transfer/finding-text.ts';
 import { en, type TranslateJob } from './en.ts';
@@ -27,7 +27,7 @@ export function reasonText(
     return reason === null ? null : t('why.coded', { reason, code: detail });
   }
   // The detail of a skipped znode is its kind, or the session that owns it.
-  if (what === 'skipped' && detail !== null && !['ephemeral', 'excluded', 'leftOutLater'].includes(detail))
+  if (what === 'skipped' && detail !== null && detail !== 'ephemeral' && !skipCountOf(what, detail))
     return t('why.owned', { owner: idOf(detail) });
   return translateIfKnown(`why.${detail ?? what}`, t);
 }
