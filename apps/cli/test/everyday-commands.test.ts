@@ -114,6 +114,21 @@ it('clients names a lost quorum instead of the whitelist', async () => {
     .toMatch(/^(?!.*whitelist).*The ensemble has no quorum/s);
 });
 
+it("lists a running dashboard's ensembles after a wrong name, and calls a preview without a connection unchecked", async () => {
+  const desktop = await Desktop.start({ size: { voters: 1, observers: 0 } });
+  const named = (name: string) => ['--ensemble', name, '--data', desktop.dataDir];
+  expect((await start(['status', ...named('prod')]).ended).stderr).toMatch(
+    /no such ensemble. Use one of local\n/,
+  );
+  const source = writeFiles(await temporaryFolder(), { a: '1' });
+  const { stdout } = await start(['import', source, '--target', '/app', '--write', ...named('local')]).ended;
+  const [, id = ''] = /vivarium undo (\S+)/.exec(stdout) ?? [];
+  const preview = () => start(['undo', id, '--dry-run', ...named('local')]).ended;
+  expect((await preview()).code).toBe(0);
+  await desktop.ask('/ensemble/control', { action: 'kill', member: 1 });
+  await expect.poll(preview).toMatchObject({ code: 1, stdout: expect.stringContaining('could not check') });
+});
+
 it('watch suggests --reveal only to a user who may use it', () => {
   const line = {
     time: '',

@@ -23,3 +23,20 @@ it('points to the Jobs page only if the lost request was a write or about a job'
   await expect(api.get('GET /api/jobs/one', { id: 'j1' })).rejects.toThrow(jobs);
   await expect(api.post('POST /api/undo', { id: 'w1' })).rejects.toThrow(jobs);
 });
+
+it('says once why it keeps repeating a read', async () => {
+  let requests = 0;
+  const server = createServer((_request, response) => {
+    requests += 1;
+    response.statusCode = requests > 4 ? 200 : 503;
+    response.end(JSON.stringify({ code: 'CONNECTIONLOSS', meaning: 'The ensemble is unreachable.' }));
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  onTestFinished(() => void server.close());
+  const url = new URL(`http://127.0.0.1:${(server.address() as AddressInfo).port}`);
+  const notify = vi.fn();
+  await httpApi({ url, ensemble: 'prod', token: 'token' }, undefined, undefined, notify).get(
+    'GET /api/guard',
+  );
+  expect(notify.mock.calls).toEqual([['The ensemble is unreachable. Retrying for up to 60 s…']]);
+});

@@ -74,7 +74,7 @@ export async function openApi(options: CommandOptions, stack: CloseStack): Promi
   const { via } = options;
   const transport =
     'url' in via
-      ? (await import('./http-api.ts')).httpApi(via, options.signal, stack)
+      ? (await import('./http-api.ts')).httpApi(via, options.signal, stack, options.notify)
       : await (await import('./direct-api.ts')).connectDirectly(via.connection, options, stack);
   return { ...transport, undoAdvice: (undo) => undoAdvice(undo, via.naming) };
 }

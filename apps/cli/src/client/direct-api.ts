@@ -39,7 +39,7 @@ export async function connectDirectly(
   const external = await resolveEnsemble({ ...connection, print, signal });
   const dataDir = resolve(connection.dataDir ?? DEFAULT_DATA_DIR);
   const up = await findInUp(dataDir, { connection: factsOf(external.clients, settingsOf(external)) });
-  if (up?.address) return (await import('./http-api.ts')).httpApi(up.address, signal, stack);
+  if (up?.address) return (await import('./http-api.ts')).httpApi(up.address, signal, stack, print);
   const isReading = access === 'read' || access === 'records' || access === 'observe';
   if (up !== null && !isReading && external.clients.tunnel?.kind === 'kube')
     throw new StartError(

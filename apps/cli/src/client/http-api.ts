@@ -13,6 +13,8 @@ import { typedCalls } from './typed-calls.ts';
 /** How long a read is repeated, so that a deployment outlasts a short loss of the network. */
 const RETRY_MS = 60_000;
 const RETRY_PAUSE_MS = 1_000;
+/** A short interruption needs no message. */
+const QUIET_ATTEMPTS = 3;
 const RESPONSE_MS = 660_000;
 const READ_MS = 120_000;
 const TRANSIENT_STATUS: readonly number[] = [429, 502, 503, 504];
@@ -25,11 +27,13 @@ const hasResult = (key: string): boolean =>
  * Calls the routes of an ensemble on a team server, or on a running `vivarium up`. A request that writes is never repeated.
  * @param stop ends reads, except those with which an interrupted command finds out what its job has changed
  * @param stack ends all open requests when it closes
+ * @param notify is told why a read is being repeated
  */
 export function httpApi(
   { url, ensemble, token, local }: TeamAddress,
   stop?: AbortSignal,
   stack?: CloseStack,
+  notify?: (line: string) => void,
 ): Transport {
   const closed = new AbortController();
   stack?.defer(() => closed.abort());
@@ -59,13 +63,17 @@ export function httpApi(
   const send = async (key: string, query: object = {}, init: RequestInit = {}): Promise<Response> => {
     const isRead = key.startsWith('GET');
     const untilMs = performance.now() + (isRead ? RETRY_MS : 0);
-    for (;;) {
+    for (let attempts = 1; ; attempts += 1) {
       const response = await attempt(key, query, init);
       const isLost = response instanceof Error;
       if (isLost) stopOf(key).throwIfAborted();
       const isTransient = isLost ? hasResponded : TRANSIENT_STATUS.includes(response.status);
       if (isTransient && performance.now() < untilMs) {
-        if (!isLost) await response.body?.cancel();
+        const cause = isLost ? null : parseObject(await response.text().catch(() => ''))?.meaning;
+        if (attempts === QUIET_ATTEMPTS)
+          notify?.(
+            `${typeof cause === 'string' ? cause : `${base} is not available.`} Retrying for up to ${RETRY_MS / 1_000} s…`,
+          );
         await delay(RETRY_PAUSE_MS, undefined, { signal: stopOf(key) });
         continue;
       }

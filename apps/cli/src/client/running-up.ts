@@ -8,6 +8,8 @@ interface UpSearch {
   readonly address: TeamAddress | null;
   readonly plain: PlainConnection | undefined;
   readonly differs: FindServedResult['differs'];
+  /** Returns the names of all its ensembles. */
+  readonly names: () => Promise<string[]>;
 }
 
 /** Looks for an ensemble in the `vivarium up` that runs on a data directory. Returns null if none runs there. */
@@ -23,5 +25,7 @@ export async function findInUp(dataDir: string, wanted: FindServedBody): Promise
   const { httpApi } = await import('./http-api.ts');
   const { served, differs } = await httpApi(server).post('POST /api/server/ensembles/find', wanted);
   const address = served && { ...server, ensemble: served.name, local: { dataDir, chroot: served.chroot } };
-  return { url: running.url, address, plain: served?.plain, differs };
+  const names = async (): Promise<string[]> =>
+    (await httpApi(server).get('GET /api/server/ensembles')).ensembles.map(({ name }) => name);
+  return { url: running.url, address, plain: served?.plain, differs, names };
 }

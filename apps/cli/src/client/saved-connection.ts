@@ -22,6 +22,11 @@ export function isSaved(dataDir: string, name: string): boolean {
   return savedIn(savedFile(dataDir)).some((each) => each.name === name);
 }
 
+/** Returns the connection that is saved under this name or title. */
+export function findSaved(dataDir: string, word: string): ReturnType<typeof savedIn>[number] | undefined {
+  return savedIn(savedFile(dataDir)).find(({ name, title }) => name === word || title === word);
+}
+
 /**
  * Describes the connection that the dashboard has saved under this name or title.
  * @param hasDataFlag whether `--data` has named the directory
@@ -35,7 +40,7 @@ export function savedConnection(
 ): Promise<ConnectionDescription> {
   const all = savedIn(savedFile(dataDir));
   checkUnambiguous(dataDir, name, false);
-  const found = all.find((each) => each.name === name || each.title === name);
+  const found = findSaved(dataDir, name);
   if (found !== undefined) return describeStored(found, []);
   const advice = [
     ...(all.length > 0 ? [`Use one of ${all.map((each) => each.name).join(', ')}`] : []),

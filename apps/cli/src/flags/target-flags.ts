@@ -86,6 +86,14 @@ export async function targetOf(given: TargetValues, terminal: Terminal): Promise
     const lasting = plain && !isSaved(dataDir, address.ensemble) ? plainNamingOf(plain, dataDir) : naming;
     return { ...address, naming: lasting };
   }
+  if (
+    name !== null &&
+    up !== null &&
+    !(await import('../client/saved-connection.ts')).findSaved(dataDir, name)
+  )
+    throw new UsageError(
+      `--ensemble ${name}: the dashboard at ${up.url} has no such ensemble. Use one of ${(await up.names()).join(', ')}`,
+    );
   return { connection: await directOf(flags, terminal, ', with --url URL and --ensemble NAME'), naming };
 }
 

@@ -18,6 +18,7 @@ import type { Routes } from '../http/routes/implement.ts';
 import { jobRoutes } from '../http/routes/jobs.ts';
 import { transferRoutes } from '../http/routes/transfer.ts';
 import { type ConnectedEnsemble, withWatch } from '../source/connection/connected-ensemble.ts';
+import { isLeaderless } from '../source/ensemble/views/leaderless.ts';
 import { inheritLock, type OpenedState, twinFolders } from '../storage/state/open-state.ts';
 import { auditedChange } from '../writes/guard/audited-change.ts';
 import { convertForCommand } from '../writes/transfer/convert-apart.ts';
@@ -129,7 +130,9 @@ async function connect(
   while (!observes && parts.core.viewModel.view().client.state !== 'connected') {
     if (performance.now() > untilMs)
       throw new StartError(
-        `could not open a session with ${parts.core.connection()}. Run "vivarium doctor" to find out why`,
+        isLeaderless(parts.core.viewModel.view().standing)
+          ? `could not open a session with ${parts.core.connection()}, because the ensemble has no quorum. Run "vivarium status" to see its members`
+          : `could not open a session with ${parts.core.connection()}. Run "vivarium doctor" to find out why`,
       );
     await delay(POLL_MS, undefined, { signal });
   }

@@ -19,13 +19,8 @@ function modelOf({ view }: Watched): EnsembleViewModel {
 it('reports when a change of mode was first seen, beside the earlier estimate', () => {
   const watched = led().wait(900);
   const reason = { code: 'quoted', text: 'not serving' } as const;
-  watched.fold(1, {
-    type: 'statusUnavailable',
-    kind: 'not-serving',
-    reason,
-    sinceAtMs: 900,
-    resolutionMs: 400,
-  });
+  const timing = { sinceAtMs: 900, resolutionMs: 400 };
+  watched.fold(1, { type: 'statusUnavailable', kind: 'not-serving', reason, ...timing });
   const seenMs = watched.view.changes!['zk1:2181']!.at(-1)!.seenMs!;
   watched.wait(900).fails(1, 'not-serving');
   const change = statusChangesOf(modelOf(watched), 0).lanes[0]!.changes.at(-1)!;

@@ -217,6 +217,8 @@ export const undoView = Type.Object(
     /** The common ancestor of all writes, including those that `steps` does not list. */
     path: znodePath,
     writes: Type.Integer(),
+    /** Set if the znodes cannot be read now, so that no step is known to be skipped. */
+    isUnchecked: Type.Optional(Type.Boolean()),
     /** Number of znodes that come back as persistent ones, but may have been containers or TTL nodes; absent if 0. */
     kindUnknown: Type.Optional(Type.Integer()),
     /** Absent if no sequence counter is too low after the writes. */

@@ -18,8 +18,9 @@ export const CLIENTS: Declaration = {
     'clients [FILTER] --connect HOST:PORT,… [options]',
     'clients [FILTER] --url URL --ensemble NAME [options]',
   ],
-  description: `Lists the sessions of an ensemble, except Vivarium's own. FILTER is part of an address, a session ID, or a path at or
-below which the session owns an ephemeral znode. A token without permission to close sessions gets aliases for the IDs.
+  description: `Lists the sessions of an ensemble, except those of this command or the dashboard that it uses. FILTER is part of an
+address, a session ID, or a path at or below which the session owns an ephemeral znode.
+A token without permission to close sessions gets aliases for the IDs.
 
 It needs the four-letter commands cons and dump, or the AdminServer, and names those that a member does not allow.`,
   flags: FLAGS,

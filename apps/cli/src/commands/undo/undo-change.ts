@@ -82,7 +82,8 @@ export async function undoChange(api: CommandApi, options: UndoOptions): Promise
 }
 
 function willBeWhole(view: UndoView): boolean {
-  return undoWriteCount(view) === view.writes && !view.lost && view.missingParents === undefined;
+  const { writes, lost, missingParents, isUnchecked } = view;
+  return undoWriteCount(view) === writes && !lost && missingParents === undefined && !isUnchecked;
 }
 
 /** Says before the question which flags are missing. The server checks them again. */

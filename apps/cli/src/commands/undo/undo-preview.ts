@@ -51,6 +51,7 @@ export function previewNotes(view: UndoView): string[] {
   const { writes, steps, unmasked, wider, lost, isFinal, missingParents, restoredParents, counters } = view;
   const notes = [undoWritesText(view, t)];
   if (writes > steps.length) notes.push(t('more', { n: steps.length }));
+  if (view.isUnchecked) notes.push(t('unchecked'));
   if (unmasked) notes.push(t('warn.unmasked', { n: unmasked }));
   if (wider) notes.push(t('wider', { n: wider }));
   if (lost) notes.push(t('says.undoLost', { n: lost }));

@@ -7,6 +7,7 @@ import type { EnsembleAuthorizer } from '../../base/principal.ts';
 import type { LoadMeter } from '../../features/load/load-meter.ts';
 import type { SessionPages } from '../../features/sessions/session-pages.ts';
 import type { SessionRegistry } from '../../features/sessions/session-registry.ts';
+import { isLeaderless } from '../../source/ensemble/views/leaderless.ts';
 import { answerPairs } from '../../source/four-letter/answer-pairs.ts';
 import type { FourLetterClient } from '../../source/four-letter/ask-members.ts';
 import { adminPairs, withoutAdminIds, withoutIds } from '../../source/four-letter/command-answer.ts';
@@ -28,9 +29,6 @@ interface SessionRouteDeps {
   readonly rules: () => EnsembleRules;
   readonly wallMs: () => number;
 }
-
-const isLeaderless = ({ verdict }: EnsembleView['standing']): boolean =>
-  (verdict.kind === 'noQuorum' || verdict.kind === 'electing') && !verdict.isUncertain && !verdict.isPartial;
 
 export const sessionRoutes = ({
   sessions,

@@ -48,7 +48,7 @@ export const undoRoutes = (deps: UndoRouteDeps): Routes =>
         path: step.path,
         expectsVersion: 'version' in step ? step.version : null,
         ...(step.op === 'setACL' && step.isWider === true ? { isWider: true } : {}),
-        ...(overtaken.has(step) ? { isSkipped: true } : {}),
+        ...(overtaken?.has(step) ? { isSkipped: true } : {}),
       }));
       const unmasked = unmaskedPaths(deps.rules(), steps).size;
       return {
@@ -56,6 +56,7 @@ export const undoRoutes = (deps: UndoRouteDeps): Routes =>
         path: undoScope(steps).path,
         writes: steps.length,
         steps: shown,
+        ...(overtaken === null && { isUnchecked: true }),
         ...(steps.some((step) => step.op === 'setData' && step.isAtomic) && { isAtomic: true }),
         ...(lost === 0 ? {} : { lost }),
         ...(unmasked === 0 ? {} : { unmasked }),

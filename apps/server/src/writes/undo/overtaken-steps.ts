@@ -11,20 +11,22 @@ import type { UndoStep } from './undo-step.ts';
 const IN_FLIGHT = 32;
 
 /**
- * Returns the steps that an undo would skip now, because their znodes have changed since the write.
+ * Returns the steps that an undo would skip now, because their znodes have changed since the write; null if they
+ * cannot be read.
  * @param steps the first steps of a record, rebased
  */
 export async function overtakenSteps(
   steps: readonly UndoStep[],
   reader: ZnodeReader,
-): Promise<Set<UndoStep>> {
+): Promise<Set<UndoStep> | null> {
   // The record can also be shown without a connection, and the undo itself checks again.
   const stats = await inParallel(steps, IN_FLIGHT, ({ path }) => orRefusal(() => reader.stat(path))).catch(
     nullIf(ZooKeeperError, FaultError),
   );
+  if (stats === null) return null;
   const overtaken = new Set<UndoStep>();
   for (const [index, step] of steps.entries()) {
-    const stat = stats?.[index];
+    const stat = stats[index];
     const due = steps.slice(0, index).filter((each) => !overtaken.has(each));
     if (stat === undefined || typeof stat === 'string' || due.some((each) => prepares(each, step))) continue;
     const deleted = due.filter(({ op, path }) => op === 'delete' && parentOrNull(path) === step.path);

@@ -73,6 +73,7 @@ export function UndoDialog({ id, onClose }: UndoDialogProps) {
           {data.lost === undefined ? null : (
             <p className="caution">{tJob('says.undoLost', { n: data.lost })}</p>
           )}
+          {data.isUnchecked ? <p className="caution">{t('unchecked')}</p> : null}
           {data.isFinal ? <p className="caution">{t('final')}</p> : null}
           {data.missingParents === undefined ? null : (
             <p className="caution">
