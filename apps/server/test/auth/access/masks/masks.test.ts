@@ -257,12 +257,13 @@ describe('a marker in masked znodes', () => {
       'GET /api/tree/node',
     ]);
     const values = `/api/undo/values?id=${saved.json<{ undo: { id: string } }>().undo.id}&path=${SECRET}`;
-    expect((await admin.get(values)).json()).toEqual({
+    // The sweep has signed in so often that the first session has ended.
+    expect((await team.as('admin').get(values)).json()).toEqual({
       data: { change: 'data', withheld: 'masked' },
       acl: null,
     });
     expect((await team.as('viewer').get(`${values}&reveal=true`)).status).toBe(403);
-    expect((await admin.get(`${values}&reveal=true`)).text).toContain(btoa(MARKER));
+    expect((await team.as('admin').get(`${values}&reveal=true`)).text).toContain(btoa(MARKER));
   });
 });
 
