@@ -1,10 +1,9 @@
+import { shellWord } from '@vivarium/jute';
 import { isWindows } from '@vivarium/platform';
-
-const PLAIN_WORD = /^[\w@%+=:,./-]+$/;
 
 function quoted(word: string): string {
   if (isWindows()) return /^[\w:./\\-]+$/.test(word) ? word : `"${word}"`;
-  return PLAIN_WORD.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`;
+  return shellWord(word);
 }
 
 /** Returns the command that undoes a write. @param naming see `Target` */

@@ -50,3 +50,7 @@ export async function whileUnlocked<Result>(
     await api.post('POST /api/guard', { action: 'lock', unlockIds }).catch(ignore);
   }
 }
+
+/** Explains why a command has stopped after its preview. */
+export const lockedLine = (connection: string): string =>
+  `${connection} is locked. This is only a preview. To write, add --unlock "REASON".`;

@@ -25,6 +25,7 @@ import { targetOf } from '../../flags/target-flags.ts';
 import { UsageError } from '../../flags/usage-error.ts';
 import type { Cell } from '../../terminal/table.ts';
 import type { Terminal } from '../../terminal/terminal.ts';
+import { timeOf } from '../../terminal/time.ts';
 import type { FLAGS } from './command.ts';
 
 const INCOMPLETE = 3;
@@ -49,10 +50,11 @@ export async function run({ flags, operands }: Input<typeof FLAGS>, terminal: Te
   const { load, list } = await withApi({ ...options, access: 'read' }, (api) =>
     untilStopped(read(api), options.signal),
   );
-  const notes = [...blindNotes(list, list.blind), ...listLimits(list).map((key) => t(key))];
+  const blind = blindNotes(list, list.blind);
+  const notes = [...blind, ...listLimits(list).map((key) => t(key))];
   const { sessions = [], count: total = 0 } = list.matches ?? {};
   if (!list.hasSource && (list.owners === undefined || sessions.length === 0))
-    throw new StartError([t('unlisted'), ...blindNotes(list, list.blind)].join(' '));
+    throw new StartError([t('unlisted'), ...blind].join(' '));
   if (total > sessions.length)
     notes.push(`Only ${count(sessions.length)} of ${count(total)} sessions are listed.`);
   const rates = new Map(load?.all?.map(({ alias, perSecond }) => [alias, perSecond]));
@@ -62,7 +64,7 @@ export async function run({ flags, operands }: Input<typeof FLAGS>, terminal: Te
   if (load !== null) rows.sort((a, b) => (b.requestsPerSecond ?? -1) - (a.requestsPerSecond ?? -1));
   const isComplete = list.hasSource && isWhole(list) && total === sessions.length;
   if (flags.json) {
-    const time = new Date(list.readAtMs).toISOString();
+    const time = timeOf(list.readAtMs);
     terminal.printJson({ time, isComplete, loadOverMs: load?.overMs ?? null, notes, sessions: rows });
   } else {
     const none =
@@ -118,7 +120,7 @@ function rowOf(list: SessionPage, session: SessionView, perSecond: number | null
     session: id ?? alias,
     address: address ?? lastAddress ?? null,
     member: member === null ? null : memberName(list, member),
-    connectedAt: establishedMs === null ? null : new Date(establishedMs).toISOString(),
+    connectedAt: establishedMs === null ? null : timeOf(establishedMs),
     timeoutMs,
     ephemerals: ephemeralCount,
     owns: holds ?? null,

@@ -76,7 +76,7 @@ export function whyLeftOut({ what, detail }: Partial<Pick<JobItem, 'what' | 'det
     return findingMeaning({ code: finding, line: Number(line), about: about.join(' '), times: 1 });
   const isFault = line === undefined && Object.hasOwn(FAULT_TEXTS, code);
   if (!isFault) return reasonOf(detail) ?? what ?? '';
-  // That sentence is about a single write. The job may have written other znodes.
+  // A fault's text describes a single write, but the job may have written other znodes.
   return `${code}: ${FAULT_TEXTS[code as FaultCode].meaning.replace(' Nothing was written.', '')}`;
 }
 

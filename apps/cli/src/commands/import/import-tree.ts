@@ -30,7 +30,7 @@ import { confirmByFlags } from '../../client/confirm-by-flags.ts';
 import { followJob, itemsOf, rowPagesOf } from '../../client/follow-job.ts';
 import { refusalOf } from '../../client/refusal.ts';
 import { undoCommand } from '../../client/undo-command.ts';
-import { checkUnlockReason, whileUnlocked } from '../../client/unlock.ts';
+import { checkUnlockReason, lockedLine, whileUnlocked } from '../../client/unlock.ts';
 import { differenceOf, endingOf, type ReportRow, reportRow, rowLines } from './import-report.ts';
 import { type ImportSource, readSource } from './read-source.ts';
 import { type SourceReading, type UploadedSource, uploadSources } from './upload-sources.ts';
@@ -168,7 +168,7 @@ async function planAndWrite(
   const hasWrites = preview.rows.some(({ op }) => op !== 'none');
   const obstacles = hasWrites ? confirmByFlags(preview.job, options.flags).missing : [];
   if (hasWrites && mode === 'write' && guard.mode === 'locked' && options.unlockReason === undefined)
-    obstacles.push(`${guard.connection} is locked. This is only a preview. To write, add --unlock "REASON".`);
+    obstacles.push(lockedLine(guard.connection));
   if (hasWrites && mode === 'preview') obstacles.push(...(await refusalsOf(api, guard, preview, options)));
   // Each znode may have matched the source when it was read, although the whole target never did. And a revert must not
   // report success while the deploy that it reverts is waiting for approval.

@@ -15,7 +15,7 @@ import type { CommandApi, CommandOptions } from '../../client/command-api.ts';
 import { adviceOf, confirmByFlags } from '../../client/confirm-by-flags.ts';
 import { followJob, itemsOf } from '../../client/follow-job.ts';
 import { undoCommand } from '../../client/undo-command.ts';
-import { whileUnlocked } from '../../client/unlock.ts';
+import { lockedLine, whileUnlocked } from '../../client/unlock.ts';
 import type { FlagValues } from '../../flags/flag.ts';
 import { differenceOf, endingOf, type ReportRow, rowLines } from '../import/import-report.ts';
 import type { UNDOING_FLAGS } from './command.ts';
@@ -28,7 +28,7 @@ interface UndoOptions extends CommandOptions {
   readonly confirm: (path: string) => Promise<boolean>;
 }
 
-/** What `--json` prints. */
+/** The output of `--json`. */
 interface UndoReport {
   readonly outcome: 'done' | 'incomplete' | 'rejected';
   readonly id: string;
@@ -92,7 +92,7 @@ function obstaclesTo({ steps, unmasked }: UndoView, guard: GuardView, { flags }:
   if (guard.access?.rights.includes('edit') === false && !flags['dry-run'])
     obstacles.push('An undo requires the editor role.');
   if (guard.mode === 'locked' && flags.unlock === undefined && !flags['dry-run'])
-    obstacles.push(`${guard.connection} is locked. This is only a preview. To write, add --unlock "REASON".`);
+    obstacles.push(lockedLine(guard.connection));
   const prefixes = steps.flatMap(({ path }) => protectingPrefix(guard.prefixes, path) ?? []);
   if (prefixes.length > 0 && !prefixes.includes(flags.confirm ?? ''))
     obstacles.push(adviceOf({ code: 'PROTECTED', names: prefixes }) ?? '');
