@@ -8,9 +8,9 @@ import {
   maskDigests,
   type PlanWarning,
 } from '@vivarium/contract';
-import { Perms, parentOf, parentOrNull } from '@vivarium/jute';
+import { Perms, parentOf, parentOrNull, type Stat } from '@vivarium/jute';
 import type { Visibility } from '../../auth/access/visibility.ts';
-import { isOpenAcl, isWider, isWiderForAnyone } from '../acl/acl-rules.ts';
+import { hasAuth, isOpenAcl, isWider, isWiderForAnyone } from '../acl/acl-rules.ts';
 import type { RequestedAcls } from '../acl/own-login.ts';
 import { SequenceCounters } from '../jobs/sequence-counters.ts';
 import {
@@ -159,15 +159,19 @@ export class TargetPlanner {
     await this.#draft.flush();
   }
 
-  /** Skips the ACL of a leaf that stays as it is, unless the source has an ACL to compare. */
+  /**
+   * Skips the ACL of a leaf that stays as it is, unless the source has an ACL to compare. No stat can replace that
+   * comparison, because the ACLs in an export may have been edited.
+   */
   #read(node: WantedNode): Promise<CurrentNodeResult> {
-    const { read, visibility, isExact } = this.#options;
-    if (node.acl !== null || node.hasChildren || node.isImplied || node.counter !== undefined)
-      return read(node.path);
+    const { read, visibility, isExact, chosenAcl = [] } = this.#options;
+    // An interrupted job leaves a znode unfinished if that was to get children, a counter or an ACL with `auth`.
+    const mayBeUnfinished = node.hasChildren || node.counter !== undefined || hasAuth(chosenAcl);
+    if (node.acl !== null || node.isImplied || mayBeUnfinished) return read(node.path);
     return read(
       node.path,
       (current) =>
-        current.stat.numChildren > 0 ||
+        mayBeParent(current.stat) ||
         visibility.hides(node.path) ||
         !hasSameKind(node, current) ||
         !hasSameData(this.#adapted(node, current), current, isExact),
@@ -377,6 +381,11 @@ export class TargetPlanner {
     this.#draft.leaveOut(what, this.#options.isForeign ? path : (from ?? path), detail, source);
     return current === null ? ABSENT : existing(current);
   }
+}
+
+/** Whether a znode has or had children, or is empty like a directory that has not got them yet. */
+function mayBeParent({ numChildren, cversion, dataLength }: Stat): boolean {
+  return numChildren > 0 || cversion > 0 || dataLength === 0;
 }
 
 function existing(current: CurrentNode | 'NOAUTH'): Parent {
