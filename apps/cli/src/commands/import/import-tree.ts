@@ -104,11 +104,12 @@ function dataDirOf({ via }: ImportOptions): string | null {
 
 async function openAndImport(options: ImportOptions): Promise<ImportReport> {
   checkUnlockReason(options.unlockReason);
+  const isLocal = !('url' in options.via) || options.via.local !== undefined;
   let guard: GuardView | undefined;
   return CloseStack.run(async (stack) => {
     try {
       const sources = await Array.fromAsync([options.source, ...(options.overrides ?? [])], (path, index) =>
-        readSource(path, options.target, index > 0),
+        readSource(path, options.target, { isOverride: index > 0, isLocal }),
       );
       const api = await openApi(options, stack);
       guard = await api.get('GET /api/guard');

@@ -15,6 +15,10 @@ import { recordWithOuterPatterns } from './outer-patterns.ts';
 
 /** The directory around the files in the archive, as the page sends it. */
 const WRAPPER = 'files';
+/** Compressing a smaller file takes longer than sending it. */
+const COMPRESSED_FROM_BYTES = 2_048;
+/** The rest of an upload's limit is left for the archive's own records. */
+const UNCOMPRESSED_BYTES_MAX = 0.875 * UPLOAD_BYTES_MAX;
 
 /** Returns a path in the archive of a directory as the user knows it. */
 export function pathInDirectory(dir: string, packed: string): string {
@@ -28,12 +32,22 @@ export interface ImportSource {
   readonly isDirectory: boolean;
 }
 
+interface SourceOptions {
+  readonly isOverride?: boolean;
+  /** Whether the upload stays on this machine, where compressing it would take most of the command's time. */
+  readonly isLocal?: boolean;
+}
+
 /**
  * Reads a file, or packs a directory. It reads synchronously, because a trip through the thread pool takes longer than
  * reading a small file.
  * @throws StartError, TOO_LARGE
  */
-export async function readSource(path: string, target: string, isOverride = false): Promise<ImportSource> {
+export async function readSource(
+  path: string,
+  target: string,
+  { isOverride = false, isLocal = false }: SourceOptions = {},
+): Promise<ImportSource> {
   const stats = lstatSync(resolve(path), { throwIfNoEntry: false });
   if (stats === undefined) throw new StartError(`${path} does not exist`);
   checkType(path, stats);
@@ -41,7 +55,7 @@ export async function readSource(path: string, target: string, isOverride = fals
   const isDirectory = stats.isDirectory();
   if (!isDirectory) return { path, file: readFileSync(path), isDirectory };
   checkConfigset(path, target, isOverride);
-  const { file, checkouts } = packDirectory(path);
+  const { file, checkouts } = packDirectory(path, isLocal);
   for (const dir of new Set([path, ...checkouts])) await requireCheckedOut(dir);
   return { path, file, isDirectory };
 }
@@ -70,15 +84,18 @@ function checkType(path: string, entry: Pick<Stats, 'isSymbolicLink' | 'isFile' 
  * Hidden files and directories are listed, so that the plan can name them. Of their content, only `LEFT_OUT_FILE` and the
  * paths of submodules are sent. `checkouts` are the directories that have a `.git`.
  */
-function packDirectory(top: string): { file: Buffer; checkouts: string[] } {
+function packDirectory(top: string, isLocal: boolean): { file: Buffer; checkouts: string[] } {
   const checkouts: string[] = [];
-  const zip = new ZipWriter({ isStored: true });
+  const zip = new ZipWriter();
   const pieces: Buffer[] = [];
   const now = new Date();
   let bytes = 0;
   const add = (name: string, data?: Uint8Array): void => {
     bytes += data?.length ?? 0;
-    if (pieces.push(zip.entry(name, now, data)) > ARCHIVE_ENTRIES_MAX) throw tooLarge('ARCHIVE_ENTRIES');
+    const isStored =
+      (data?.length ?? 0) < COMPRESSED_FROM_BYTES || (isLocal && bytes <= UNCOMPRESSED_BYTES_MAX);
+    if (pieces.push(zip.entry(name, now, data, isStored)) > ARCHIVE_ENTRIES_MAX)
+      throw tooLarge('ARCHIVE_ENTRIES');
   };
   const pack = (dir: string, prefix: string): void => {
     add(prefix);

@@ -1,6 +1,6 @@
 import { isUtf8 } from 'node:buffer';
 import type { FileHandle } from 'node:fs/promises';
-import { isControl } from '../../writes/transfer/node-line.ts';
+import { hasControl } from '../../writes/transfer/node-line.ts';
 
 const FLUSH_BYTES = 1_048_576;
 const [QUOTE, BACKSLASH] = [0x22, 0x5c];
@@ -9,7 +9,7 @@ const BINARY = 1;
 const ESCAPES = Uint8Array.from({ length: 256 }, (_, byte) => {
   const char = String.fromCharCode(byte);
   const quoted = JSON.stringify(char);
-  return isControl(char) ? BINARY : quoted.length === 3 ? 0 : quoted.charCodeAt(2);
+  return hasControl(char) ? BINARY : quoted.length === 3 ? 0 : quoted.charCodeAt(2);
 });
 
 /** Writes the lines of an export. Values are copied as bytes, because decoding and encoding them took most of its time. */

@@ -20,18 +20,12 @@ type Field = readonly [value: number, bytes: 2 | 4];
  */
 export class ZipWriter {
   readonly #directory: Buffer[] = [];
-  readonly #isStored: boolean;
   #offset = 0;
 
-  /** With `isStored`, small files are not compressed, which takes longer than sending them. */
-  constructor({ isStored = false } = {}) {
-    this.#isStored = isStored;
-  }
-
-  /** Returns the bytes of the next entry. The name of a folder ends in `/`. */
-  entry(name: string, modified: Date, data: Uint8Array = new Uint8Array()): Buffer {
+  /** Returns the bytes of the next entry. The name of a folder ends in `/`. A stored entry is not compressed. */
+  entry(name: string, modified: Date, data: Uint8Array = new Uint8Array(), isStored = false): Buffer {
     const isSmall = data.length < SMALL.chunkSize;
-    const isDeflated = data.length > 0 && !(isSmall && this.#isStored);
+    const isDeflated = data.length > 0 && !isStored;
     const body = isDeflated ? deflateRawSync(data, isSmall ? SMALL : USUAL) : data;
     const nameBytes = Buffer.from(name);
     const shared = fields(

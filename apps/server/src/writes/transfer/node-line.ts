@@ -9,16 +9,17 @@ const OPEN_TEXT = 'world:anyone:cdrwa';
 const PERMISSIONS: Readonly<Record<string, number>> = { r: 1, w: 2, c: 4, d: 8, a: 16 };
 /** Control characters that do not occur in text. Data that contains one counts as binary, even if it is valid UTF-8. */
 // biome-ignore lint/suspicious/noControlCharactersInRegex: the pattern searches for them.
-const CONTROLS = /[\0-\x08\x0b\x0c\x0e-\x1f\x7f]/;
+const LOW_CONTROLS = /[\0-\x08\x0b\x0c\x0e-\x1f]/;
 
-export const isControl = (char: string): boolean => CONTROLS.test(char);
+/** With DEL in the same pattern, a large value would take four times as long. */
+export const hasControl = (text: string): boolean => LOW_CONTROLS.test(text) || text.includes('\x7f');
 
 /** Returns the data field of an export line: `text` if possible, so that people can read and diff it, else `base64`. */
 export function dataField(data: Uint8Array | null): Pick<TextExportedNode, 'text' | 'base64'> {
   if (data === null) return {};
   const bytes = Buffer.isBuffer(data) ? data : Buffer.from(data.buffer, data.byteOffset, data.byteLength);
   const text = isUtf8(bytes) ? bytes.toString('utf8') : null;
-  return text === null || CONTROLS.test(text) ? { base64: bytes.toString('base64') } : { text };
+  return text === null || hasControl(text) ? { base64: bytes.toString('base64') } : { text };
 }
 
 export function aclText({ scheme, id, perms }: AclView): string {
