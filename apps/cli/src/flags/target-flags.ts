@@ -5,6 +5,7 @@ import type { PlainConnection } from '@vivarium/contract';
 import { DEFAULT_DATA_DIR } from '@vivarium/platform';
 import type { CommandConnection } from '@vivarium/server';
 import type { Target, TeamAddress } from '../client/command-api.ts';
+import type { SavedConnections } from '../client/saved-connection.ts';
 import type { Terminal } from '../terminal/terminal.ts';
 import { CONNECTION_FLAGS, connectionOf, SERVER_FLAGS, watchOf } from './connection-flags.ts';
 import { type Flags, type FlagValues, firstGiven, under } from './flag.ts';
@@ -74,27 +75,28 @@ export async function targetOf(given: TargetValues, terminal: Terminal): Promise
   const flags = withEnvironment(given, terminal);
   const naming = namingOf(flags);
   if (flags.url !== undefined) return { ...teamAddress(flags.url, flags, terminal), naming };
+  const otherWays = ', with --url URL and --ensemble NAME';
   const name = savedNameOf(flags);
+  if (name === null) return { connection: await directOf(flags, terminal, otherWays), naming };
   const dataDir = dataDirOf(flags);
-  const up =
-    name === null ? null : await (await import('../client/running-up.ts')).findInUp(dataDir, { name });
+  const up = await (await import('../client/running-up.ts')).findInUp(dataDir, { name });
+  const saved = await readSaved(dataDir);
   if (up?.address) {
-    const { checkUnambiguous, isSaved } = await import('../client/saved-connection.ts');
     const { address, plain } = up;
-    checkUnambiguous(dataDir, address.ensemble, true);
+    saved.checkUnambiguous(address.ensemble, true);
     // The name of a connection that is not saved ends with the dashboard.
-    const lasting = plain && !isSaved(dataDir, address.ensemble) ? plainNamingOf(plain, dataDir) : naming;
+    const lasting = plain && !saved.hasName(address.ensemble) ? plainNamingOf(plain, dataDir) : naming;
     return { ...address, naming: lasting };
   }
-  if (
-    name !== null &&
-    up !== null &&
-    !(await import('../client/saved-connection.ts')).findSaved(dataDir, name)
-  )
+  if (up !== null && saved.find(name) === undefined)
     throw new UsageError(
       `--ensemble ${name}: the dashboard at ${up.url} has no such ensemble. Use one of ${(await up.names()).join(', ')}`,
     );
-  return { connection: await directOf(flags, terminal, ', with --url URL and --ensemble NAME'), naming };
+  return { connection: await directOf(flags, terminal, otherWays, saved), naming };
+}
+
+async function readSaved(dataDir: string): Promise<SavedConnections> {
+  return new (await import('../client/saved-connection.ts')).SavedConnections(dataDir);
 }
 
 /** Returns the arguments that name the same ensemble and data directory from any working directory, without secrets. */
@@ -127,6 +129,7 @@ async function directOf(
   flags: TargetValues,
   terminal: Terminal,
   otherWays: string,
+  saved?: SavedConnections,
 ): Promise<CommandConnection> {
   if (flags.url !== undefined)
     throw new UsageError(
@@ -139,8 +142,7 @@ async function directOf(
       ? connectionOf(flags)
       : {
           ...watchOf(flags),
-          saved: await (await import('../client/saved-connection.ts')).savedConnection(
-            dataDir,
+          saved: await (saved ?? (await readSaved(dataDir))).describe(
             name,
             terminal,
             flags.data !== undefined,
