@@ -9,6 +9,22 @@ const { crc32 } = require('node:zlib');
 const CHECKSUM_BYTES = 4;
 const WRITABLE_BY_OTHERS = 0o022;
 
+const WRAPPER = ['(function (exports, require, module, __filename, __dirname) {', '\n})'].map((text) =>
+  Buffer.from(text),
+);
+/** Built-in modules that are slow to load, and that many commands import without calling them. Each is a plain object. */
+const RARELY_USED =
+  /^node:(child_process|crypto|dgram|dns|dns\/promises|http|perf_hooks|readline|tls|tty|v8|worker_threads)$/;
+
+/** Returns an object that inherits a module's exports. The first use of one loads the module. */
+function requireOnUse(name) {
+  const load = () => Object.setPrototypeOf(exports, require(name));
+  const exports = Object.create(
+    new Proxy({}, { get: (_, key) => load()[key], has: (_, key) => key in load() }),
+  );
+  return exports;
+}
+
 /** V8 checks only its own version and the source's length, and can crash on damaged data. So this covers both. */
 const checksumOf = (source, code) => crc32(code, crc32(source));
 
@@ -49,10 +65,11 @@ function writeCode(file, source, script) {
 
 /**
  * Loads a chunk of the bundle, and returns its exports. Each command calls other functions, so it has its own cache
- * below `root`. A run that fails or only prints help calls few of them, and saves nothing.
+ * below `root`, and another for `--write`. A run that fails or only prints help calls few of them, and saves nothing.
  */
 function requireCached(entry, root, args) {
-  const cacheDir = join(root, /^[a-z]+$/.test(args[0] ?? '') ? args[0] : 'help');
+  const command = /^[a-z]+$/.test(args[0] ?? '') ? args[0] : 'help';
+  const cacheDir = join(root, args.includes('--write') ? `${command}-write` : command);
   const isHelp = args.slice(1).some((arg) => arg === '--help' || arg === '-h');
   const modules = new Map();
   const requireOther = createRequire(entry);
@@ -63,15 +80,16 @@ function requireCached(entry, root, args) {
     const source = fs.readFileSync(filename);
     const cacheFile = join(cacheDir, basename(filename));
     const cachedData = readCode(cacheFile, source);
-    const script = new Script(`(function (exports, require, module, __filename, __dirname) {${source}\n})`, {
-      filename,
-      cachedData,
-    });
+    // Joining strings instead would copy megabytes onto the heap.
+    const text = Buffer.concat([WRAPPER[0], source, WRAPPER[1]]).toString();
+    const script = new Script(text, { filename, cachedData });
     if (cachedData === undefined || script.cachedDataRejected) isComplete = false;
     const module = { exports: {} };
     modules.set(filename, { module, cacheFile, source, script });
-    const require = (name) =>
-      name.startsWith('./') ? load(join(dirname(filename), name)) : requireOther(name);
+    const require = (name) => {
+      if (name.startsWith('./')) return load(join(dirname(filename), name));
+      return RARELY_USED.test(name) ? requireOnUse(name) : requireOther(name);
+    };
     script
       .runInThisContext()
       .call(module.exports, module.exports, require, module, filename, dirname(filename));

@@ -33,7 +33,7 @@ function install() {
     expect(run()).toBe('0 one');
     return fs.statSync(file).ino === ino;
   };
-  return { build, run, root, file, isAccepted };
+  return { build, run, packed, root, file, isAccepted };
 }
 
 it('saves the code of the first complete run, and uses it afterward', () => {
@@ -80,4 +80,21 @@ it.runIf(process.getuid?.() === 0)('ignores a cache that belongs to another user
   run();
   fs.chownSync(file, 1, 1);
   expect(isAccepted()).toBe(false);
+});
+
+it('keeps the code of a run that writes apart from that of a preview', () => {
+  const { run, root } = install();
+  expect([run(), run('--write')]).toEqual(['0 one', '0 one']);
+  expect(fs.readdirSync(root).sort()).toEqual(['export', 'export-write']);
+});
+
+it('loads a rarely used built-in module on its first use', () => {
+  const { run, packed } = install();
+  fs.writeFileSync(
+    join(packed, 'word.cjs'),
+    `const isLoaded = () => process.moduleLoadList.includes('NativeModule tls');
+    const [tls, other] = [require('node:tls'), require('node:tls')];
+    exports.word = () => [isLoaded(), tls.DEFAULT_MIN_VERSION, isLoaded(), 'connect' in other, '节点'].join(' ');`,
+  );
+  expect([run(), run()]).toEqual(Array(2).fill('0 false TLSv1.2 true true 节点'));
 });

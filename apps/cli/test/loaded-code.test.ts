@@ -43,6 +43,11 @@ it('a direct import loads no health rules, which none of its routes needs', () =
   expect(loadedBy('short-main-direct.cjs')).not.toContain('HealthEngine = class');
 });
 
+it('an import of a directory loads no YAML parser', () => {
+  expect(loadedBy('short-main-text-upload.cjs')).toContain('Composer = class');
+  expect(loadedBy('short-main-direct.cjs')).not.toContain('Composer = class');
+});
+
 it('the bundle of vivarium up has the parts that other commands must not load', () => {
   expect(largePartsIn(loadedBy('up.js'))).toEqual(LARGE_PARTS);
 });

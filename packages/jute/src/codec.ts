@@ -75,13 +75,28 @@ export function nullableVector<T>(item: Codec<T>): Codec<T[] | null> {
 /**
  * Creates the codec of a record from its fields in wire order. This list is the only definition of the layout.
  *
- * `read` and `write` are generated from the list with `new Function`, once, when the module loads. A generic loop over
+ * `read` and `write` are generated from the list with `new Function`, once, on their first use. A generic loop over
  * the fields would read five numbers, or a Stat, about six times slower and write them about four times slower, because
  * objects built key by key have no fixed shape. For records that are mostly a path, the loop is still three times
  * slower. The generated code contains no outside input, only field names from our own source.
  */
 export function record<F extends Fields>(name: string, fields: F): Codec<RecordOf<F>> {
   const entries = Object.entries(fields);
+  let generated: Pick<Codec<RecordOf<F>>, 'read' | 'write'> | undefined;
+  const generate = (): Codec<RecordOf<F>> => {
+    generated ??= generateMethods(entries);
+    return Object.assign(codec, generated);
+  };
+  const codec: Codec<RecordOf<F>> = {
+    name,
+    minBytes: entries.reduce((sum, [, field]) => sum + field.minBytes, 0),
+    read: (reader) => generate().read(reader),
+    write: (writer, value) => generate().write(writer, value),
+  };
+  return codec;
+}
+
+function generateMethods<T>(entries: readonly [string, Fields[string]][]): Pick<Codec<T>, 'read' | 'write'> {
   const codecs = entries.map(([, codec]) => codec);
   const reads = entries.map(([field, codec], i) => `${field}: ${codec.inline?.read ?? `c[${i}].read(r)`}`);
   const writes = entries.map(
@@ -90,10 +105,5 @@ export function record<F extends Fields>(name: string, fields: F): Codec<RecordO
   );
   const read = new Function('c', `return (r) => ({ ${reads.join(', ')} })`);
   const write = new Function('c', `return (w, v) => { ${writes.join(' ')} }`);
-  return {
-    name,
-    minBytes: codecs.reduce((sum, codec) => sum + codec.minBytes, 0),
-    read: read(codecs),
-    write: write(codecs),
-  };
+  return { read: read(codecs), write: write(codecs) };
 }

@@ -116,6 +116,8 @@ export function commonJsConfig(
           dynamicImportInCjs: false,
           strict: true,
           comments: false,
+          // One other character would make V8 decode a whole chunk, and keep it with two bytes for each.
+          minify: { compress: false, mangle: false, codegen: { asciiOnly: true, removeWhitespace: false } },
         },
       },
     },

@@ -3,29 +3,16 @@ import { type FileHandle, open, rm } from 'node:fs/promises';
 import { buffer } from 'node:stream/consumers';
 import { parseObject } from '@vivarium/base';
 import { DEFAULT_PROFILE } from '@vivarium/config';
-import {
-  type AclView,
-  type ImportFinding,
-  isFolderFormat,
-  type TextExportedNode,
-  type UploadResult,
-} from '@vivarium/contract';
+import { type AclView, type ImportFinding, isFolderFormat, type TextExportedNode } from '@vivarium/contract';
 import { parentOf } from '@vivarium/jute';
 import { CloseStack } from '@vivarium/platform';
 import { badUpload, tooLarge } from '../../base/faults.ts';
-import { cleanText } from './clean-text.ts';
-import { detectFormat, START_BYTES } from './detect-format.ts';
-import { readUnknownText } from './guess-format.ts';
 import { ImportSink, type Slice } from './import-sink.ts';
 import { inOrder } from './in-order.ts';
-import { type LegacyEncoding, NotUtf8, sampleOf } from './legacy-encoding.ts';
-import { withoutConflict } from './merge-conflict.ts';
+import { type LegacyEncoding, NotUtf8 } from './legacy-encoding.ts';
 import { aclOf } from './node-line.ts';
-import type { FormatReader, ParsedNode, UploadChoice } from './parsed-node.ts';
-import { checkPlaceholders } from './placeholders.ts';
-import { readerFor } from './readers.ts';
-import type { UploadHead } from './upload-head.ts';
-import { wholeText } from './whole-text.ts';
+import type { ParsedNode, UploadChoice } from './parsed-node.ts';
+import type { Reading, UploadHead } from './upload-head.ts';
 
 const WINDOW_BYTES = 1_048_576;
 /** The first bytes of a ZIP archive: an entry, the end of an empty archive, or the mark of a split one. */
@@ -34,8 +21,6 @@ const PIECE_BYTES = 262_144;
 /** Findings which show that the format was understood. The plan lists them even if no znode is left to import. */
 const ABOUT_VALUES: readonly string[] = ['QUOTES', 'KEY', 'MERGE', 'DATA_BYTES', 'NAME', 'SPACE'];
 
-/** How a file was read. Only the answer to the upload has these facts; they are not stored. */
-type Reading = Pick<UploadResult, 'otherFormat' | 'encoding' | 'isRelative' | 'profile'>;
 export type Conversion = UploadHead & Reading;
 
 /** A node to import. Parents precede their children. */
@@ -90,7 +75,7 @@ async function convert(
     const intake = new ImportSink(scratch, choice.requestBytesMax);
     const reading: Reading = (await isZip(from))
       ? await readArchive(from, intake, choice)
-      : await readAll(from, intake, choice, encoding);
+      : await (await import('./text-upload.ts')).readTextUpload(from, intake, choice, encoding);
     if (intake.profile === undefined && (choice.profile ?? DEFAULT_PROFILE) !== DEFAULT_PROFILE)
       throw badUpload('NO_PROFILES');
     intake.settle();
@@ -115,62 +100,11 @@ async function isZip(path: string): Promise<boolean> {
 }
 
 async function readArchive(from: string, intake: ImportSink, choice: UploadChoice): Promise<Reading> {
-  // Each upload starts a process, and only archives need this module and the many that it imports.
+  // Each upload starts a process, so it loads either the readers of archives or those of text.
   const { readZipTree } = await import('./zip-tree.ts');
   const encoding = await readZipTree(from, intake, choice);
   intake.flush();
   return { isRelative: false, ...(encoding && { encoding }) };
-}
-
-async function readAll(
-  from: string,
-  intake: ImportSink,
-  choice: UploadChoice,
-  encoding: LegacyEncoding | null,
-): Promise<Reading> {
-  let reader: FormatReader | null = null;
-  let start: Buffer[] = [];
-  let otherFormat: Reading['otherFormat'];
-  let sample: string | null = null;
-  let startText = '';
-  const begin = (): FormatReader => {
-    const text = Buffer.concat(start);
-    start = [];
-    startText = text.toString('utf8');
-    const format = detectFormat(startText, choice);
-    const chosen =
-      format === null
-        ? wholeText((whole) => {
-            otherFormat = readUnknownText(whole, intake, choice);
-          })
-        : readerFor(format, intake, choice);
-    chosen.write(text);
-    return chosen;
-  };
-  for await (const piece of withoutConflict(cleanText(from, encoding))) {
-    if (encoding !== null) sample ??= sampleOf(piece.toString('utf8'));
-    if (reader === null) {
-      start.push(piece);
-      if (start.reduce((sum, { length }) => sum + length, 0) >= START_BYTES) reader = begin();
-    } else reader.write(piece);
-  }
-  (reader ?? begin()).end();
-  noteInvisibleNames(intake);
-  checkPlaceholders(startText, intake, choice.name ?? '', (choice.format ?? otherFormat) !== undefined);
-  intake.flush();
-  return {
-    isRelative: intake.isRelative,
-    ...(intake.profile && { profile: intake.profile }),
-    ...(otherFormat && { otherFormat }),
-    ...(encoding && { encoding: { name: encoding, sample: sample ?? '' } }),
-  };
-}
-
-/** An export states the names that exist, but in other text an invisible character is rarely meant. */
-function noteInvisibleNames(intake: ImportSink): void {
-  if (intake.format === 'vivarium' || intake.format === 'zkui') return;
-  for (const { path, line } of intake.slices.values())
-    if (/\p{Default_Ignorable_Code_Point}/u.test(path)) intake.found('INVISIBLE', line);
 }
 
 /** The maps of a tree and the levels of a name such as `db/host` become znodes too. */

@@ -1,5 +1,5 @@
 import { isNewer, type JsonObject, parseObject } from '@vivarium/base';
-import type { ImportFormat } from '@vivarium/contract';
+import type { ImportFormat, UploadResult } from '@vivarium/contract';
 import Type, { type Static } from 'typebox';
 import { matchesSchema } from '../../base/matches-schema.ts';
 import { reportProblem } from '../../storage/files/data-file.ts';
@@ -56,3 +56,6 @@ export function headOf(path: string, line: string): UploadHead | null {
   if (matchesSchema(uploadHead, head)) return head;
   throw reportProblem(path, isNewer(head?.version, VERSION) ? 'newer' : 'damaged').refusal;
 }
+
+/** How a file was read. Only the answer to the upload has these facts; they are not stored. */
+export type Reading = Pick<UploadResult, 'otherFormat' | 'encoding' | 'isRelative' | 'profile'>;

@@ -1,5 +1,4 @@
 import { joinPath } from '@vivarium/jute';
-import { parse } from 'yaml';
 import type { ModelTree, PartReader } from '../../model/model-tree.ts';
 import { namesBelow, objectOf, textIn, textOf } from '../../model/reading.ts';
 
@@ -29,6 +28,8 @@ function disabledBy(value: unknown, isRuleEnabled: boolean): string[] {
 const RULE: PartReader<string[]> = {
   async read(path, tree) {
     const text = textIn(await tree.node(path)) ?? '';
+    // Every command loads this module, but few need the parser.
+    const { parse } = await import('yaml');
     try {
       const rule = objectOf(parse(text, { logLevel: 'error' }));
       // On the side of consumers, the rule of an application affects only that application.
