@@ -319,3 +319,23 @@ test('a double click on a leaf moves no row while its children are read @ci', as
   await expect(row(page, '/o/b')).toHaveAttribute('aria-expanded', 'true');
   expect(await row(page, '/o/c').boundingBox()).toEqual(before);
 });
+
+test('shows what changed between the first reads and the start of the page’s code', async ({
+  page,
+  other,
+}) => {
+  const read = (route: string, path: string) =>
+    page.waitForResponse((response) =>
+      response.url().endsWith(`/tree/${route}?path=${encodeURIComponent(path)}`),
+    );
+  const reads = Promise.all([read('node', '/o/a'), read('children', '/o')]);
+  await page.route('**/assets/index-*.js', async (route) => {
+    await reads;
+    await Promise.all([other.setData('/o/a', 'later value'), other.create('/o/d'), other.delete('/o/b')]);
+    await route.continue();
+  });
+  await page.reload();
+  await expect(editor(page)).toContainText('later value');
+  await expect(row(page, '/o/d')).toBeVisible();
+  await expect(row(page, '/o/b')).toHaveCount(0);
+});

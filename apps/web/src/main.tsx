@@ -12,6 +12,7 @@ import { readOverviewAhead } from './pages/overview/read-ahead.ts';
 import { createQueryClient } from './shared/api/query-client.ts';
 import { refetchUnreached } from './shared/api/refetch-unreached.ts';
 import { currentEnsemble, isHome, pageAddress } from './shared/http/address.ts';
+import { dropEarlyReads } from './shared/http/early-reads.ts';
 import { languageAtStart, switchLanguage } from './shared/i18n/language.ts';
 import { onLinkBack } from './shared/stores/link-back.ts';
 import { releaseClosedNodes } from './shared/stores/node-query.ts';
@@ -31,6 +32,7 @@ if (!isHome) tree.session.start();
 if (location.pathname === pageAddress(`/c/${currentEnsemble}`) && location.search === '')
   readOverviewAhead(queries);
 if (location.pathname === pageAddress(`/c/${currentEnsemble}/tree`)) readTreeAhead(queries, tree);
+dropEarlyReads();
 // Do not use a top-level `await` here. The translation modules import this bundle, so awaiting them would deadlock.
 void switchLanguage(languageAtStart(), false).then(() =>
   createRoot(root).render(

@@ -1,6 +1,7 @@
 import type { QueryClient } from '@tanstack/react-query';
 import { changeEmitter } from '../shared/stores/changes.ts';
 import { readNodeAhead } from '../shared/stores/node-query.ts';
+import { treeLocation } from '../shared/stores/tree-location.ts';
 import type { TreeStore } from '../shared/stores/tree-store.ts';
 import { validateTreeSearch } from '../shared/url/tree-search.ts';
 import { router } from './router.tsx';
@@ -14,6 +15,7 @@ export function readTreeAhead(queries: QueryClient, tree: TreeStore): void {
   tree.follow('rows');
   const release = readNodeAhead(queries, path);
   void tree.reveal(path);
+  tree.reopen(treeLocation.get('open') ?? []);
   void router.loadRouteChunk(router.routesByPath['/c/$conn/tree']);
   const stops = [release, changeEmitter.onMissed(stop), router.subscribe('onRendered', stop)];
   function stop(): void {

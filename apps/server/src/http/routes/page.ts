@@ -11,8 +11,8 @@ import { contentPolicy } from '../session/policy.ts';
 const HASHED = 'private, max-age=31536000, immutable';
 const MANUAL_FOLDER = /^manual-[\da-f]{8}$/;
 /** The build lists them, so that a visit to Tree can request them with the entry. */
-const TREE_FILES = /<template id="tree-files">(.*?)<\/template>/s;
-const ROOT_SCRIPTS = ['theme.js', 'early-keys.js'] as const;
+const TREE_FILES = /<template data-tree>(.*?)<\/template>/gs;
+const ROOT_SCRIPTS = ['theme.js', 'early-keys.js', 'early-reads.js'] as const;
 const PAGES = [
   '/',
   '/add',

@@ -8,6 +8,7 @@ import {
   type WriteGuard,
 } from '@vivarium/contract';
 import { getAddress, postAddress, type QueryArguments } from './address.ts';
+import { takeEarlyRead } from './early-reads.ts';
 import { ApiFault, callFault, confirmationPrompt, faultOf, responseError } from './fault.ts';
 import { keyHeaders } from './key.ts';
 
@@ -26,13 +27,16 @@ function throwUnreachable(): never {
 
 /** Resolves to a successful response, whose body is still unread. */
 async function send(address: string, init: FetchOptions): Promise<Response> {
-  const response = await fetch(address, {
-    ...init,
-    headers: { ...init.headers, ...keyHeaders() },
-    credentials: 'same-origin',
-    cache: 'no-store',
-    redirect: 'error',
-  }).catch(throwUnreachable);
+  const answer =
+    takeEarlyRead(address, init.signal) ??
+    fetch(address, {
+      ...init,
+      headers: { ...init.headers, ...keyHeaders() },
+      credentials: 'same-origin',
+      cache: 'no-store',
+      redirect: 'error',
+    });
+  const response = await answer.catch(throwUnreachable);
   if (response.ok) return response;
   throw responseError(response.status, await response.json().catch(() => null));
 }

@@ -30,6 +30,8 @@ const ORDERS: Readonly<Record<ChildrenOrder, Pick<ChildrenQuery, 'order' | 'desc
   changed: { order: 'mtime', descending: 'true' },
 };
 const OPENED_MAX = 100;
+/** Number of child lists of the last visit that are read before they are known to be in view. */
+const REOPENED_MAX = 8;
 const FLASH_MS = 900;
 const STRIKE_MS = 1_200;
 /**
@@ -170,6 +172,19 @@ export class TreeStore {
     this.#current = new Set([path, ...this.#current]);
     this.#updateSubscription();
     if (!isCurrent || this.model.needsPage(path)) await this.reload(path);
+  }
+
+  /** Expands the znodes of the last visit. Reads the first few at once, because each level would take a round trip. */
+  reopen(paths: readonly string[]): void {
+    for (const path of paths) this.model.open(path);
+    const unread = paths
+      .filter(
+        (path) => !this.#current.has(path) && pathsFromRoot(path).every((step) => this.model.isOpen(step)),
+      )
+      .slice(0, REOPENED_MAX);
+    this.#current = new Set([...this.#current, ...unread]);
+    this.#updateSubscription();
+    this.#reloadAll(unread);
   }
 
   /** Reads the upper levels of the live tree in one request. `open` uses that reading until `catchUp` is called. */
@@ -358,8 +373,12 @@ export class TreeStore {
     const retained = [...this.#current].filter(isOpen).slice(0, RETAINED_LISTS_MAX);
     this.#current = new Set([...shown, ...retained]);
     this.#view.show({ stats, lists: [...this.#current] });
-    if (returned.length > 1 && this.model.order === 'name') void this.catchUp(returned);
-    else for (const path of returned) void this.reload(path);
+    this.#reloadAll(returned);
+  }
+
+  #reloadAll(paths: string[]): void {
+    if (paths.length > 1 && this.model.order === 'name') void this.catchUp(paths);
+    else for (const path of paths) void this.reload(path);
   }
 
   #settle(): void {

@@ -228,3 +228,22 @@ it('refreshes the later pages of a folder whose children change faster than they
   expect(store.model.node('/')?.names).toEqual(['a', 'new']);
   store.close('/');
 });
+
+it('reads the folders of the last visit in one request, except those inside a collapsed folder', async () => {
+  const pageOf = (path: string): ChildrenPage => ({
+    path,
+    stat,
+    total: 0,
+    rows: [],
+    more: false,
+    readAtMs: 0,
+  });
+  const single = vi.spyOn(treeApi, 'fetchChildren').mockImplementation(async ({ path }) => pageOf(path));
+  const lists = vi.spyOn(treeApi, 'fetchChildLists').mockImplementation(async (paths) => paths.map(pageOf));
+  const opened = store.open('/');
+  store.reopen(['/', '/a', '/a/b', '/collapsed/c']);
+  await opened;
+  expect(single.mock.calls).toEqual([[{ path: '/' }]]);
+  expect(lists.mock.calls).toEqual([[['/a', '/a/b']]]);
+  expect([...shownByView.get().values()].flatMap((shown) => shown.lists)).toEqual(['/', '/a', '/a/b']);
+});
