@@ -17,7 +17,8 @@ export const UNDO_EN = {
   final: 'This undo is too large to be reversed.',
   missingParents: 'Some znodes cannot be restored until you create their missing parents:',
   restoredParents: 'The undo will also restore these parents, which no longer exist:',
-  unchecked: 'The znodes cannot be read now, so Vivarium could not check whether they have changed since.',
+  unchecked:
+    'The znodes cannot be read now, so Vivarium could not check whether they have changed since. The undo will check again before it writes.',
   lostParents: 'The undo will also create these missing parents without data. Check their ACLs afterward:',
   'loss.counters.undo': ({ n, max }) =>
     `Undo will not restore sequence numbering for ${plural(Number(n), 'parent', 'parents')}. Vivarium raises a counter by at most ${count(Number(max))}.`,

@@ -53,10 +53,12 @@ export function ItemList({ job, items, mark = '' }: ItemListProps) {
     if (nodes === null || what === 'node') return size.join('');
     return [`${formatCount(nodes)} ${countName('nodes', t, nodes)}`, ...size].join(' · ');
   };
+  const hasDetails = items.some(({ detail }) => detail !== null);
   return (
     <List<JobItem>
       label={t('items.label')}
       testId="job-items"
+      isStacked={hasDetails && job.kind !== 'search' && !isSizes}
       className={`${css.items} ${List === LongTable ? css.long : ''}`}
       rows={items.length === 0 && job.items > 0 ? undefined : items}
       rowData={(item) => ({ 'data-what': isSizes ? undefined : whatOf(item), 'data-path': item.path })}
@@ -87,7 +89,7 @@ export function ItemList({ job, items, mark = '' }: ItemListProps) {
               </ZnodeLink>
             ),
         },
-        items.some(({ detail }) => detail !== null) && { head: t('col.detail'), fit: 'wrap', cell: detailOf },
+        hasDetails && { head: t('col.detail'), fit: 'wrap', cell: detailOf },
         items.some(({ bytes, nodes }) => (bytes ?? nodes) !== null) && {
           head: t('col.size'),
           variant: 'number',

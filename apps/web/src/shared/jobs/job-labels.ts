@@ -162,9 +162,12 @@ const IN_SENTENCES: readonly CountName[] = [
 /** Returns the counts that are above zero and have no sentence of their own. A skipped znode counts only under its reason. */
 export function reportedCounts(counts: Counts): Counts {
   const explained = sumOf(counts, ...Object.values(SKIP_COUNTS));
+  // The reasons come in the order of their first rows, so other counts would stand between them.
+  const rank = (name: string): number => Number(isCount(name, 'skipped', ...Object.values(SKIP_COUNTS)));
   return counts
     .map(([name, n]): [string, number] => [name, isCount(name, 'skipped') ? n - explained : n])
-    .filter(([name, n]) => n > 0 && !isCount(name, ...IN_SENTENCES));
+    .filter(([name, n]) => n > 0 && !isCount(name, ...IN_SENTENCES))
+    .sort(([a], [b]) => rank(a) - rank(b));
 }
 
 /** Whether a job is waiting for a second person's approval. */

@@ -22,7 +22,7 @@ export const zh: Record<keyof typeof en, Message> = {
   final: '此次撤销涉及的数据太大，执行后无法再撤销。',
   missingParents: '以下父节点已不存在，需先创建，其下的节点才能恢复：',
   restoredParents: '以下父节点已不存在，撤销时会一并恢复：',
-  unchecked: '目前无法读取这些 znode，因此无法检查它们之后是否被修改过。',
+  unchecked: '目前无法读取这些 znode，因此无法检查它们之后是否被修改过。撤销会在写入前再次检查。',
   lostParents: '撤销还会创建以下缺失的父节点，但不含数据。完成后请检查它们的 ACL：',
   'loss.containers': ({ n }) => `${formatInteger(n)} 个节点下有临时节点或顺序节点，可能是容器节点。`,
   'loss.kinds':

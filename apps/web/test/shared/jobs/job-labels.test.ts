@@ -41,3 +41,9 @@ it.each(Object.values(SKIP_COUNTS))('does not call a znode ephemeral that counts
   expect(labelsOf(3)).toEqual([own]);
   expect(labelsOf(5)).toEqual(['2 skipped (ephemeral)', own]);
 });
+
+it('lists the counts of skipped znodes together, after the others', () => {
+  const names = ['skippedBinary', 'changed', 'skippedEncoded', 'kept'];
+  const reported = reportedCounts(names.map((name) => [name, 1]));
+  expect(reported.map(([name]) => name)).toEqual(['changed', 'kept', 'skippedBinary', 'skippedEncoded']);
+});
