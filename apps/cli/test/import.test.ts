@@ -156,13 +156,16 @@ it('rejects a full disk with a sentence', async () => {
   expect([code, stderr]).toEqual([1, expect.stringMatching(/^vivarium import: .* is full\. .*\n$/)]);
 });
 
-it('rejects a file that exceeds the heap with a sentence', async () => {
-  const lines = [
-    '{"format":"vivarium-znodes","version":2,"root":"/limits"}',
-    `{"path":"/limits/a","padding":[${'{},'.repeat(6_000_000)}{}]}`,
-    '{"end":true}',
-  ];
-  const source = join(files('large', { 'export.jsonl': lines.join('\n') }), 'export.jsonl');
-  const { code, stderr } = await importWith('--max-old-space-size=128', source);
-  expect([code, stderr]).toEqual([1, expect.stringMatching(/^vivarium import: .* more memory .*\n$/)]);
-});
+it.each([2_700_000, 6_000_000])(
+  'rejects a line of %i objects, which exceeds the heap, with a sentence',
+  async (objects) => {
+    const lines = [
+      '{"format":"vivarium-znodes","version":2,"root":"/limits"}',
+      `{"path":"/limits/a","padding":[${'{},'.repeat(objects)}{}]}`,
+      '{"end":true}',
+    ];
+    const source = join(files(`large-${objects}`, { 'export.jsonl': lines.join('\n') }), 'export.jsonl');
+    const { code, stderr } = await importWith('--max-old-space-size=128', source);
+    expect([code, stderr]).toEqual([1, expect.stringMatching(/^vivarium import: .* more memory .*\n$/)]);
+  },
+);

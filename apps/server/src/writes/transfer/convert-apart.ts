@@ -1,11 +1,12 @@
 import { fork } from 'node:child_process';
-import { rm, stat } from 'node:fs/promises';
+import { open, rm } from 'node:fs/promises';
 import { getHeapStatistics } from 'node:v8';
 import type { Fault } from '@vivarium/contract';
 import { FaultError, tooLarge } from '../../base/faults.ts';
 import { SerialQueue } from '../../base/serial-queue.ts';
 import type { UploadChoice } from './parsed-node.ts';
 import { type Conversion, convertUpload } from './upload-file.ts';
+import { isVivariumLine } from './vivarium-lines.ts';
 
 const PROGRAM = new URL('./upload-process.ts', import.meta.url);
 const TIMEOUT_MS = 600_000;
@@ -14,6 +15,11 @@ const HEAP_FLAG = /^--max[-_]old[-_]space[-_]size=/;
 const ABORTED = 134;
 /** Gzip and ZIP expand a file at most about a thousandfold, so the text of this one still fits a small heap. */
 const SMALL_BYTES = 16_384;
+/** An export that is not compressed does not expand, and is read line by line. */
+const SMALL_EXPORT_BYTES = 8_388_608;
+/** A line that is full of empty objects takes about twenty times its size, and the heap has other uses too. */
+const HEAP_PER_EXPORT_BYTE = 128;
+const FIRST_LINE_BYTES = 4_096;
 
 /** The one message that the process sends. */
 export type ConversionResult =
@@ -44,9 +50,18 @@ export function convertApart(
  * that could fill the heap is converted apart. A directory cannot, because its files are read one at a time.
  */
 export async function convertForCommand(from: string, to: string, choice: UploadChoice): Promise<Conversion> {
-  if (choice.packed !== 'folder' && (await stat(from)).size > SMALL_BYTES)
-    return convertApart(from, to, choice);
-  return convertUpload(from, to, choice);
+  const isSafe = choice.packed === 'folder' || (await isSmall(from, choice));
+  return isSafe ? convertUpload(from, to, choice) : convertApart(from, to, choice);
+}
+
+async function isSmall(path: string, { format }: UploadChoice): Promise<boolean> {
+  await using file = await open(path);
+  const { size } = await file.stat();
+  if (size <= SMALL_BYTES) return true;
+  const bytesMax = Math.min(SMALL_EXPORT_BYTES, getHeapStatistics().heap_size_limit / HEAP_PER_EXPORT_BYTE);
+  if (size > bytesMax || format !== undefined) return false;
+  const { buffer } = await file.read(Buffer.alloc(FIRST_LINE_BYTES));
+  return isVivariumLine(/^(.*)[\r\n]/.exec(buffer.toString())?.[1] ?? '');
 }
 
 function run(from: string, to: string, choice: UploadChoice): Promise<Conversion> {

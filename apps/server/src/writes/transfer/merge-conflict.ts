@@ -3,6 +3,7 @@ import { syntaxFault } from './syntax-fault.ts';
 
 /** Only this much of an unfinished line is kept for the next piece. */
 const LINE_START_CHARS = 256;
+const LF = 0x0a;
 
 /**
  * Passes a text on, unless it has a merge conflict. Some readers would accept both of its sides.
@@ -18,10 +19,12 @@ export async function* withoutConflict(pieces: AsyncIterable<Buffer>): AsyncGene
     if (marker >= 0) throw syntaxFault(line, 'CONFLICT');
   };
   for await (const piece of pieces) {
-    const text = rest + piece.toString('latin1');
-    const end = text.lastIndexOf('\n') + 1;
-    check(text.slice(0, end));
-    rest = text.slice(end, end + LINE_START_CHARS);
+    const end = piece.lastIndexOf(LF) + 1;
+    if (end > 0) {
+      check(rest + piece.toString('latin1', 0, end));
+      rest = '';
+    }
+    rest += piece.toString('latin1', end, end + LINE_START_CHARS - rest.length);
     yield piece;
   }
   check(rest);
