@@ -97,6 +97,8 @@ export class Throttle {
       case 'znode':
         return !this.#isOverview && !this.#isHidden;
       case 'event':
+        if (change.event.what === 'eventsThinned')
+          return this.#isNewState('thinned', String(change.event.id)) && !this.#isHidden;
         return change.event.path === null && !this.#isHidden;
       case 'member':
         return this.#isNewState(`member ${change.member.id}`, stateOf(change)) && !this.#isHidden;

@@ -24,6 +24,19 @@ describe('pace of a page that gets figures once a second', () => {
     expect(after(member({ mode: 'leader', sent: 2 }), txnBucket, event('/a'), standing('led'))).toBe(false);
   });
 
+  it('delays the growing count of writes that are too many to list', () => {
+    const counted = (id: number, count: number): Change =>
+      ({ kind: 'event', event: { id, what: 'eventsThinned', path: null, count } }) as Change;
+    const throttle = new Throttle();
+    throttle.set(1_000, false);
+    const isSent = (change: Change): boolean => {
+      throttle.sent(0);
+      throttle.note(change);
+      return throttle.isDue(50);
+    };
+    expect([counted(1, 1), counted(1, 900), counted(2, 1)].map(isSent)).toEqual([true, false, true]);
+  });
+
   it.each([
     ['a new role of a member', member({ mode: 'follower', sent: 1 })],
     ['a new state of the ensemble', standing('electing')],

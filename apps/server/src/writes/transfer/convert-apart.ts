@@ -1,5 +1,7 @@
 import { fork } from 'node:child_process';
 import { open, rm } from 'node:fs/promises';
+import { getCompileCacheDir } from 'node:module';
+import { dirname } from 'node:path';
 import { getHeapStatistics } from 'node:v8';
 import type { Fault } from '@vivarium/contract';
 import { FaultError, tooLarge } from '../../base/faults.ts';
@@ -67,6 +69,7 @@ async function isSmall(path: string, { format }: UploadChoice): Promise<boolean>
 function run(from: string, to: string, choice: UploadChoice): Promise<Conversion> {
   const child = fork(PROGRAM, [from, to, JSON.stringify(choice)], {
     execArgv: process.execArgv.filter((flag) => HEAP_FLAG.test(flag)),
+    env: childEnvironment(),
     stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
   });
   // Do not delay the server's exit. The child ends when it loses its channel.
@@ -89,6 +92,13 @@ function run(from: string, to: string, choice: UploadChoice): Promise<Conversion
       else reject('fault' in result ? new FaultError(result.fault) : new Error(result.bug));
     });
   });
+}
+
+/** Loading its code takes the child as long as reading 10,000 znodes, so it shares this process's cache. */
+function childEnvironment(): NodeJS.ProcessEnv {
+  const cache = getCompileCacheDir();
+  // Node.js adds a directory for its version. It would also read the extra certificates at once, which the child never uses.
+  return { ...process.env, NODE_COMPILE_CACHE: cache && dirname(cache), NODE_EXTRA_CA_CERTS: undefined };
 }
 
 function endedEarly(code: number | null, signal: NodeJS.Signals | null): Error {
