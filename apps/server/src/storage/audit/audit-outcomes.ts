@@ -1,5 +1,6 @@
-import { parseObject } from '@vivarium/base';
+import type { JsonObject } from '@vivarium/base';
 import { readOn } from '../files/whole-lines.ts';
+import { parseChainLink } from './chain-check.ts';
 
 /** An audit record's sequence number, and the position in the log from which to search for its outcome. */
 export interface LogPosition {
@@ -70,8 +71,11 @@ async function follow(
       const text = bytes.toString('utf8');
       for (const match of text.matchAll(MARKS)) {
         const [, opening, of, outcome = '', path = 'null', count = 1, approval] = match;
-        const line = approval === undefined ? null : parseObject(lineAt(text, match.index));
-        if (typeof line?.job === 'string')
+        if (count === 1 && of !== undefined && !wanted.has(Number(of))) continue;
+        // The chain does not cover a line that is no record, so anybody could have inserted it.
+        const line = parseChainLink(lineAt(text, match.index)) as JsonObject | null;
+        if (line === null) continue;
+        if (approval !== undefined && typeof line.job === 'string')
           for (const [seq, job] of wanted)
             if (job === line.job && seq < Number(line.seq)) approvals.set(seq, String(line.at));
         if (opening !== undefined && Number(opening) > position.seq) return Number(opening);

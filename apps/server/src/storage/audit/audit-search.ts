@@ -83,6 +83,7 @@ export async function checkAudit(base: string, end?: ChainLink): Promise<AuditCh
   for (const file of await auditFiles(base)) {
     const before = check.lines;
     for await (const { bytes } of readOn(file)) check.addAll(bytes);
+    check.dropUnsealed();
     if (check.firstBrokenLine === null || brokenIn !== undefined) continue;
     reportProblem(file, 'damaged');
     brokenIn = { file: basename(file), line: check.firstBrokenLine - before };

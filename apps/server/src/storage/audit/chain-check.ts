@@ -26,7 +26,7 @@ export interface ChainLink {
 
 /** Parses a line for its sequence number and hash; null if the line is not an audit record. */
 export function parseChainLink(line: string): ChainLink | null {
-  const record: Partial<ChainLink> | null = parseObject(line);
+  const record: Partial<ChainLink> | null = line.startsWith(WRITE_START) ? null : parseObject(line);
   return typeof record?.seq === 'number' && typeof record.hash === 'string' ? (record as ChainLink) : null;
 }
 
@@ -69,11 +69,10 @@ export class ChainCheck {
   add(line: string): void {
     if (line === '') return;
     this.lines += 1;
-    const isWrite = line.startsWith(WRITE_START);
-    const record = (isWrite ? null : parseChainLink(line)) as (ChainLink & { readonly prev?: string }) | null;
+    const record = parseChainLink(line) as (ChainLink & { readonly prev?: string }) | null;
     if (record === null) {
       this.#unsealed.push(`${line}\n`);
-      if (isWrite) return;
+      if (line.startsWith(WRITE_START)) return;
       this.#tornLine ??= this.lines;
       // A crash leaves no complete object, and readers would take this one for a record.
       if (parseObject(line) !== null) this.firstBrokenLine ??= this.lines;
@@ -90,11 +89,16 @@ export class ChainCheck {
     this.#advance(own);
   }
 
+  /** Counts the lines since the last record as torn. Call it at the end of a file, because no batch spans two files. */
+  dropUnsealed(): void {
+    this.#torn += this.#unsealed.length;
+    this.#unsealed = [];
+  }
+
   /** Checks the lines that a record seals, whatever they contain. Any others before it are the remains of a crash. */
   #checkSeal({ writes, writesSha256 }: ChainLink): void {
     const sealed = typeof writes === 'number' ? this.#unsealed.splice(-writes) : null;
-    this.#torn += this.#unsealed.length;
-    this.#unsealed = [];
+    this.dropUnsealed();
     if (sealed !== null && hash('sha256', sealed.join('')) !== writesSha256)
       this.firstBrokenLine ??= this.lines - sealed.length;
   }
@@ -109,7 +113,7 @@ export class ChainCheck {
   #follows(line: Buffer): boolean {
     if (this.#unsealed.length > 0 || line.includes(SEAL_BYTES)) return false;
     const end = line.toString('latin1', line.length - END_BYTES);
-    if (!end.startsWith(`,"prev":"${this.lastHash}","hash":"`)) return false;
+    if (!end.startsWith(`,"prev":"${this.lastHash}","hash":"`) || !end.endsWith('"}')) return false;
     const own = end.slice(-66, -2);
     const closes = line.length - HASH_BYTES;
     const comma = line[closes] as number;

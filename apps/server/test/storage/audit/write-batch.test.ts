@@ -129,6 +129,11 @@ it('either breaks the chain or leaves the records unchanged, whatever line is in
     [`{${forged},"kind":"write"}`],
     [`{"seq":2,${forged},"kind":"write"}`],
     [`{"kind":"write",${forged}}`],
+    ['x"kind":"outcome","of":1,"outcome":"NOAUTH"'],
+    ['x"kind":"outcome","of":2,"outcome":"ok","path":"/forged","count":9'],
+    ['x"kind":"outcome","of":2,"outcome":"\\x"'],
+    ['x"seq":999,"at":"","opens":true'],
+    ['{"kind":"write","seq":999,"at":"","opens":true,"hash":""}'],
     [`{"kind":"write",${forged}}`, '{"kind":"write","kind":"batch","seq":2,"writes":1}'],
   ];
   const edits = lines.flatMap((line, at) => [
@@ -144,6 +149,29 @@ it('either breaks the chain or leaves the records unchanged, whatever line is in
     expect(torn).toBe(edited.length - lines.length);
     expect(torn).toBeGreaterThan(0);
   }
+});
+
+it('notices a change of either last character of any line', async () => {
+  await record(1, 3, 1);
+  const lines = await linesOfLog();
+  const end = JSON.parse(lines.at(-1) ?? '');
+  for (const [at, line] of lines.entries())
+    for (const changed of [`${line.slice(0, -1)}x`, `${line.slice(0, -2)}x}`]) {
+      await replaceLog(lines.with(at, changed));
+      expect((await checkAudit(base, end)).firstBrokenLine, changed).not.toBeNull();
+    }
+});
+
+it('either breaks the chain or leaves the records unchanged, wherever the log is split into two files', async () => {
+  const expected = await record(3, 1, 2);
+  const lines = await linesOfLog();
+  for (const at of lines.keys())
+    for (const inserted of [[], ['{"kind":"write","seq":1e15,"hash":""}']]) {
+      await writeFile(base, lines.slice(0, at).join('\n'));
+      await replaceLog([...inserted, ...lines.slice(at)]);
+      if ((await checkAudit(base)).firstBrokenLine !== null) continue;
+      expect(await allRecords({ before: '99' }), `line ${at}`).toMatchObject(expected);
+    }
 });
 
 it('is not slowed down by the count of an outcome', async () => {
