@@ -1,7 +1,7 @@
 // Requests the znode and the rows of Tree's address while the browser still loads the page's code. The server cannot
 // put them into the HTML, because only a script can send the key. See src/shared/http/early-reads.ts.
 try {
-  const search = new URLSearchParams(location.search);
+  const search = new URLSearchParams(location.search.replaceAll('+', '%2B'));
   const api = location.pathname.replace(/\/c\/([^/]+)\/tree$/, '/api/c/$1/tree');
   const headers = { 'x-vivarium-key': localStorage.getItem('vivarium.key') ?? '' };
   const reads = new Map();
