@@ -26,7 +26,7 @@ const FIRST = { name: 'open the first znode', ratioMax: 0.6 };
 const NEXT = { name: 'open the next znode', ratioMax: 0.7 };
 const SAVE = { name: 'save a value, including its review', ratioMax: 0.8 };
 const FAR_FIRST = { name: `${FIRST.name}, ${AWAY}`, ratioMax: null };
-const FAR_RETURN = { name: `return visit to the rows of Tree, ${AWAY}`, ratioMax: null };
+const FAR_RETURN = { name: `return visit to the rows of Tree, ${AWAY}`, ratioMax: 0.7 };
 const PRESSED = {
   name: `${NEXT.name}, less the ${PRESS_MS} ms for which the button is down`,
   ratioMax: null,

@@ -17,7 +17,7 @@ const TOTAL = 1 + folders + folders * children;
 const PAUSE_MS = 2_000;
 const TIMEOUT_MS = 120_000;
 
-const WHOLE = { name: `delete ${folders * children} znodes from the page`, ratioMax: null };
+const WHOLE = { name: `delete ${folders * children} znodes from the page`, ratioMax: 0.55 };
 const PLAN = { name: `${WHOLE.name}, preview`, ratioMax: null };
 const JOB = { name: `${WHOLE.name}, job`, ratioMax: null };
 const CPU = { name: `${WHOLE.name}, CPU time of the server`, ratioMax: null };

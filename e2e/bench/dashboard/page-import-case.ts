@@ -13,7 +13,7 @@ const { root: ROOT, folders, children } = DAILY_TREE.bulk;
 /** Time that the user needs to find the file, ms. */
 const PAUSE_MS = 2_000;
 const TIMEOUT_MS = 60_000;
-const IMPORT = { name: `import ${folders * children} znodes from the page`, ratioMax: 0.8 };
+const IMPORT = { name: `import ${folders * children} znodes from the page`, ratioMax: 0.5 };
 const PLAN = { name: `${IMPORT.name}, upload and preview`, ratioMax: null };
 const JOB = { name: `${IMPORT.name}, job`, ratioMax: null };
 

@@ -12,7 +12,7 @@ const ROUNDS = 4;
 
 const SERVING = { name: 'vivarium status', ratioMax: null };
 const REFUSED = { name: 'vivarium status at a closed port', ratioMax: null };
-const BESIDE_APACHE = { name: 'vivarium status against zkServer.sh status', ratioMax: 1 };
+const BESIDE_APACHE = { name: 'vivarium status against zkServer.sh status', ratioMax: 0.7 };
 
 /** Measures `vivarium status` for one of Apache's servers, in turns with Debian's `zkServer.sh status`. */
 export async function measureStatus(comparison: Comparison): Promise<void> {
