@@ -1,3 +1,4 @@
+import { NEWEST_APACHE } from '../harness/apache-versions.ts';
 import type { Cell } from './cells.ts';
 
 export type Target = 'apache' | 'vivarium';
@@ -37,7 +38,7 @@ export class Figures {
   table(): string {
     const rows = [...this.#values.values()].map(({ cell, of }) => row(cell, of));
     return [
-      '| Cell | Apache 3.8.0, median (min to max) | ours, median (min to max) | ratio | goal | |',
+      `| Cell | Apache ${NEWEST_APACHE}, median (min to max) | ours, median (min to max) | ratio | goal | |`,
       '|---|---|---|---|---|---|',
       ...rows,
     ].join('\n');

@@ -1,6 +1,7 @@
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
-import { isAvailable, removeWorkDirectories } from '../harness/index.ts';
+import { NEWEST_APACHE } from '../harness/apache-versions.ts';
+import { installApacheVersion, isAvailable, removeWorkDirectories } from '../harness/index.ts';
 import { measureBulk } from './bulk/run.ts';
 import { loadCells } from './cells.ts';
 import { measureClients } from './client-cell.ts';
@@ -17,7 +18,7 @@ import { type Subjects, startSubject } from './subject.ts';
 import { measureTasks } from './tasks/run.ts';
 import { measureWatching } from './watching/run.ts';
 
-const HELP = `Measures Apache ZooKeeper 3.8.0 and ours in turn, in one run.
+const HELP = `Measures Apache ZooKeeper ${NEWEST_APACHE} and ours in turn, in one run.
   bulk           instead: the dashboard's bulk writes on Apache 3.9.6, and another client's latency meanwhile
                  (cells: import, delete, shell; only if named: copy, undo, zip, cycle, command)
   client         instead: our client and those of the registry, which are installed in a temporary folder
@@ -91,12 +92,7 @@ async function main(): Promise<number> {
   }
   const isForDashboard = positionals.includes('dashboard');
   const isForReading = positionals.includes('reading');
-  for (const kind of isForDashboard || isForReading
-    ? (['vivarium'] as const)
-    : (['apache', 'vivarium'] as const)) {
-    if (!isAvailable(kind))
-      throw new Error(`${kind} is not here: install Debian's zookeeper, run npm run build`);
-  }
+  if (!isAvailable('vivarium')) throw new Error('vivarium is not built: run npm run build');
   const members = Number(values.members);
   if (members !== 1 && members !== 3) throw new Error(`--members takes 1 or 3, not ${values.members}`);
   if (isForDashboard || isForReading) {
@@ -106,6 +102,7 @@ async function main(): Promise<number> {
     removeWorkDirectories();
     return isReached ? 0 : 1;
   }
+  await installApacheVersion(NEWEST_APACHE);
   const durationMs = Number(values.seconds ?? (values.quick ? 1 : 3)) * 1_000;
   if (!(durationMs > 0)) throw new Error(`--seconds ${values.seconds}: must be a number above 0`);
   const timing: Timing = { repetitions, warmUpMs: durationMs / 3, durationMs };

@@ -1,3 +1,4 @@
+import { NEWEST_KIND } from '../harness/apache-versions.ts';
 import { type Ensemble, freshDirectory, startEnsemble, startServer } from '../harness/index.ts';
 import type { Target } from './figures.ts';
 
@@ -18,6 +19,7 @@ export type Subjects = Readonly<Record<Target, Subject>>;
 
 /** Removes the limit of connections per address. All other settings, except ports and directories, are defaults. */
 const CONFIG = { maxClientCnxns: '0' };
+const KINDS = { apache: NEWEST_KIND, vivarium: 'vivarium' } as const;
 const TICK_TIME_MS = 2_000;
 const READY_TIMEOUT_MS = 300_000;
 
@@ -27,7 +29,7 @@ export function startSubject(kind: Target, members: number): Promise<Subject> {
 
 async function startSingle(kind: Target): Promise<Subject> {
   const server = await startServer({
-    kind,
+    kind: KINDS[kind],
     config: CONFIG,
     dir: freshDirectory(`bench-${kind}`),
     readyTimeoutMs: READY_TIMEOUT_MS,
@@ -56,7 +58,7 @@ export async function startMembers(
 ): Promise<Subject> {
   const startedMs = performance.now();
   const ensemble = await startEnsemble({
-    members: Array.from({ length: members }, () => kind),
+    members: Array.from({ length: members }, () => KINDS[kind]),
     tickTimeMs: TICK_TIME_MS,
     config: { ...CONFIG, initLimit: '10', syncLimit: '5', ...settings },
     label: 'bench',
