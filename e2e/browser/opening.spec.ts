@@ -239,6 +239,44 @@ test('Enter on a znode that follows a table takes the keys to its loading value,
   expect((await frames.last().boundingBox())?.y).toBe(loading?.y);
 });
 
+test('text typed into any loading tab is shown for copying, and is never a shortcut @ci', async ({
+  page,
+  vivarium,
+  other,
+}) => {
+  for (const path of ['/far', '/far/away', '/far/away/leaf']) await other.create(path, 'INFO');
+  const copy = page.getByRole('textbox', { name: /^This text was not added/ });
+  const clickAndType = async (release: () => void, loaded: string): Promise<void> => {
+    await page.mouse.click(1_000, 500);
+    await page.keyboard.type('hi');
+    release();
+    await expect(page.getByRole('tabpanel')).toContainText(loaded);
+    await page.keyboard.type('gh');
+    await expect(copy).toHaveValue('high');
+    await page.keyboard.press('Escape');
+  };
+  let release = await holdReads(page, '/o');
+  await pressOn(row(page, '/o'));
+  await expect(page.getByText('Loading znode…')).toBeVisible();
+  await clickAndType(release, 'Name');
+
+  const listed = Promise.withResolvers<void>();
+  await page.route(/children\/listing.*far/, (route) => listed.promise.then(() => route.continue()));
+  await vivarium.open(page, treeUrl('/far', '&tab=children'));
+  await expect(page.getByText('Loading children…')).toBeVisible();
+  await clickAndType(listed.resolve, 'away');
+
+  // The tree has not listed this znode, so the page cannot know that it will show an editor.
+  await page.route(/tree\/(children|lists)/, () => {});
+  release = await holdReads(page, '/far/away/leaf');
+  await vivarium.open(page, treeUrl('/far/away/leaf'));
+  await expect(page.getByText('Loading znode…')).toBeVisible();
+  await page.mouse.click(1_000, 500);
+  await page.keyboard.type('gh');
+  release();
+  await expect(editor(page)).toHaveText('INFOgh');
+});
+
 /** Opens a znode whose reads are held, and moves the focus to its frame. */
 async function enterLoading(page: Page, path: string): Promise<() => void> {
   const release = await holdReads(page, path);

@@ -78,6 +78,31 @@ test('a saved search result keeps its row, and the others their labels, until th
   await expect(page.locator('[data-result]')).toHaveText([/prod/]);
 });
 
+test('Tab and Enter in a dialog that is still loading never join two texts @ci', async ({
+  page,
+  vivarium,
+}) => {
+  const dialog = page.getByRole('dialog');
+  const typeAhead = async (keys: readonly string[]): Promise<void> => {
+    await vivarium.open(page, treeUrl('/n'));
+    await expect(page.getByRole('grid', { name: 'Child znodes' })).toBeVisible();
+    const script = Promise.withResolvers<Route>();
+    await page.route(/create-dialog.*\.js/, script.resolve, { times: 1 });
+    await pressOn(page.getByRole('button', { name: 'Create child' }));
+    for (const key of keys) await page.keyboard.press(key);
+    await (await script.promise).continue();
+    await expect(dialog.getByLabel('Name')).toBeVisible();
+  };
+  for (const key of ['Tab', 'Enter']) {
+    await typeAhead(['a', key, 'b']);
+    await expect(page.getByTestId('toast')).toContainText(/was not added: a\sb/);
+    await expect(dialog.getByLabel('Name')).toHaveValue('');
+  }
+  await typeAhead(['a', 'Tab']);
+  await page.keyboard.press('b');
+  await expect(dialog.getByLabel('Name')).toHaveValue('a');
+});
+
 test('a click cancels a dialog that is still loading, and gets the keys @ci', async ({ page, vivarium }) => {
   await vivarium.open(page, treeUrl('/n'));
   await expect(page.getByRole('grid', { name: 'Child znodes' })).toBeVisible();

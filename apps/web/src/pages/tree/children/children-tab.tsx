@@ -1,4 +1,4 @@
-import { keepPreviousData, type UseQueryResult, useQuery } from '@tanstack/react-query';
+import { keepPreviousData, type MouseEvent, type UseQueryResult, useQuery } from '@tanstack/react-query';
 import {
   LISTING_MAX,
   LISTING_PAGE,
@@ -24,6 +24,7 @@ import { Loading } from '../../../shared/ui/table/table.tsx';
 import { NO_FILTER, type TreeSearch } from '../../../shared/url/tree-search.ts';
 import { useTreeParams } from '../../../shared/url/use-tree-params.ts';
 import { finishedWrites } from '../actions/pending-action.ts';
+import { holdForValue } from '../node/value-typing.ts';
 import { selectionStore, setSelection, useSelection } from '../selection/selected.ts';
 import { EMPTY_SELECTION, hasPath, withoutFilterable } from '../selection/selection.ts';
 import css from './children.module.css';
@@ -48,9 +49,18 @@ export function ChildrenTab({ node }: { readonly node: NodeView }) {
   // The first children by name answer no other sort, and no filter.
   const isRequested = Object.keys(filterOf(search)).length > 0 || (search.by ?? search.desc) !== undefined;
   const listing = state.listing?.isPartial && isRequested ? undefined : state.listing;
+  const isListed = error === null && listing?.state === 'ready';
+  // A click is meant for a cell that is not there yet.
+  const onMouseDown = (event: MouseEvent): void => {
+    const isOnControl = (event.target as Element).closest('a, button, dialog, input, label') !== null;
+    if (isListed || error !== null || isOnControl) return;
+    event.preventDefault();
+    holdForValue(path, null);
+  };
   return (
-    <div className={css.part} data-testid="children">
-      {error === null && listing?.state === 'ready' ? (
+    // biome-ignore lint/a11y/noStaticElementInteractions: the keyboard cannot aim at a cell before it is there.
+    <div className={css.part} data-testid="children" onMouseDown={onMouseDown}>
+      {isListed ? (
         <Listed path={path} listing={listing} state={state} inUse={inUse} onUse={setInUse} />
       ) : (
         <>

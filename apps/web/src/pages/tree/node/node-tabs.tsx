@@ -18,7 +18,7 @@ import { AclTable } from './acl-table.tsx';
 import { CodeArea } from './code/lazy-code-area.ts';
 import { DataTab } from './data-tab.tsx';
 import { HistoryTab } from './history-tab.tsx';
-import { LoadingEditor, LoadingNote } from './loading-value.tsx';
+import { LoadingArea, LoadingEditor } from './loading-value.tsx';
 import { MaskedDataTab } from './masked-data-tab.tsx';
 import { NodeFacts, ReadFrom } from './node-head.tsx';
 import { QuotaTab } from './quota-tab.tsx';
@@ -104,7 +104,11 @@ const TabContent = memo(function TabContent({
 }: NodeTabsProps & { readonly tab: Tab }) {
   if (tab === 'data') return <DataContent path={path} node={node} {...props} />;
   const Content = CONTENT[tab];
-  return node === undefined ? <LoadingNote /> : <Content key={node.path} node={node} {...props} />;
+  return node === undefined ? (
+    <LoadingArea path={path} />
+  ) : (
+    <Content key={node.path} node={node} {...props} />
+  );
 });
 
 /** Keeps `DataTab` mounted from one znode to the next. */
@@ -125,7 +129,7 @@ function DataContent({ path, node, ...props }: NodeTabsProps) {
 
 /** Shows the editor's frame only if the tree lists the znode. Otherwise, it may turn out to be a folder. */
 function FirstLoading({ path }: Pick<NodeTabsProps, 'path'>) {
-  if (!useZnode(path)?.stat) return <LoadingNote />;
+  if (!useZnode(path)?.stat) return <LoadingArea path={path} isForValue />;
   return (
     <LoadingEditor path={path}>
       <select disabled />

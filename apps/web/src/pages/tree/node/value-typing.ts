@@ -19,8 +19,8 @@ import type { Caret, Point } from './plain-area.tsx';
 interface ValueHold {
   readonly path: string;
   readonly hold: TextHold;
-  /** The place that was clicked; undefined if the keyboard moved the focus. */
-  readonly point: Point | undefined;
+  /** The place that was clicked; null if that was in another tab, and undefined if the keyboard moved the focus. */
+  readonly point: Point | null | undefined;
   /** Set until the pane has switched to the value's tab. */
   readonly isNavigating: boolean;
 }
@@ -28,7 +28,7 @@ interface ValueHold {
 const current = createStore<ValueHold | null>(null);
 
 /** Takes the focus and the keys for the editor of a znode that is not there yet. */
-export function holdForValue(path: string, point?: Point, navigation?: Promise<void>): void {
+export function holdForValue(path: string, point?: Point | null, navigation?: Promise<void>): void {
   const last = current.get();
   if (last?.path === path && !last.hold.hasEnded && last.hold.typed.isEdit) {
     last.hold.focus();
@@ -76,12 +76,13 @@ const ALL: Caret = { anchor: 0, head: Infinity };
 const END: Caret = { anchor: Infinity, head: Infinity };
 
 function deliver(held: ValueHold): void {
-  const { path, hold } = held;
+  const { path, hold, point } = held;
   if (current.get() !== held || hold.hasEnded) return;
   current.set(null);
-  const editor = openEditor.get()?.path === path ? openEditor.get() : null;
+  const editor = openEditor.get()?.path === path && point !== null ? openEditor.get() : null;
   const wantsReview = hold.field.readOnly;
-  if (!hold.typed.isEdit) passFocus(held, editor);
+  // After a click that has reached no field, the next letters would otherwise be shortcuts.
+  if (!hold.typed.isEdit && (editor !== null || point === undefined)) passFocus(held, editor);
   else if (editor === null || !passText(held, editor)) hold.refuse();
   if (wantsReview && hold.hasEnded && drafts.get(path) !== undefined) saveRequest.set('review');
 }
@@ -110,9 +111,9 @@ function passText({ hold, point }: ValueHold, { shown, type, focusAt }: Editor):
 }
 
 /** A click below or after the last line means the end, whatever the text is. Any other was aimed at unseen text. */
-function isBeyondText(point: Point | undefined): boolean {
+function isBeyondText(point: ValueHold['point']): boolean {
   const line = document.querySelector('#editor > :last-child');
-  if (point === undefined || line === null) return false;
+  if (!point || line === null) return false;
   const range = new Range();
   range.selectNodeContents(line);
   const end = [...range.getClientRects()].at(-1) ?? line.getBoundingClientRect();

@@ -33,6 +33,8 @@ export class TextHold {
   readonly #listening = new AbortController();
   readonly #subject: string;
   #typed = NOTHING_TYPED;
+  /** Set from a `skip` until the next character. */
+  #skipped: 'Enter' | 'Tab' | undefined;
   #returnFocus: (() => void) | undefined;
 
   constructor({ subject, within, frame, onKey }: HoldOptions) {
@@ -57,6 +59,12 @@ export class TextHold {
       this.#typed = isUndo ? withUndo(field.value) : withText(this.#typed, field.value);
     };
     field.addEventListener('input', onInput, options);
+    const onBeforeInput = ({ inputType }: InputEvent): void => {
+      if (this.#skipped !== undefined && field.value !== '' && inputType.startsWith('insert'))
+        field.setRangeText('\n', field.selectionStart, field.selectionEnd, 'end');
+      this.#skipped = undefined;
+    };
+    field.addEventListener('beforeinput', onBeforeInput, options);
     // A click puts the caret into the typed text.
     field.addEventListener(
       'mousedown',
@@ -99,6 +107,12 @@ export class TextHold {
     addEventListener('keydown', onKey, { capture: true, signal: this.#listening.signal });
   }
 
+  /** Notes a key that must not act yet. What follows it begins a new line, and after Tab belongs to an unknown field. */
+  skip(key: 'Enter' | 'Tab'): void {
+    if (this.#skipped !== 'Tab') this.#skipped = key;
+    if (key === 'Tab') this.#typed = { ...this.#typed, nextPlace: 'unknown' };
+  }
+
   /** Says that the text will not be added, and keeps taking keys until the user leaves. */
   refuse(): void {
     this.#caption.textContent = currentTranslate()('held.refused');
@@ -121,7 +135,7 @@ export class TextHold {
   /** Ends the hold, and types its text into the field that has the focus once the present render is done. */
   passOn(): void {
     const typed = this.take();
-    if (typed.isEdit) queueMicrotask(() => typeIntoFocused(typed) || this.offer(typed));
+    if (typed.isEdit) queueMicrotask(() => typeIntoFocused(typed, this.#skipped) || this.offer(typed));
   }
 
   /** Shows a text that was not added, for copying. */
@@ -149,22 +163,27 @@ export class TextHold {
   }
 }
 
-/** Keeps Enter and Ctrl+S, which are meant for a dialog that the user has not seen yet, from acting. */
-export function ignoreSubmitKeys(event: KeyboardEvent): void {
-  if (event.key === 'Enter' || (event.key === 's' && (event.ctrlKey || event.metaKey)))
-    event.preventDefault();
-}
-
-function typeIntoFocused(typed: TypedText): boolean {
+/** @param lastKey a key that followed the text, and that the next characters rely on */
+function typeIntoFocused(typed: TypedText, lastKey: 'Enter' | 'Tab' | undefined): boolean {
   const field = document.activeElement;
   const isText = field instanceof HTMLInputElement && /^(text|search|number)$/.test(field.type);
   if (!(isText || field instanceof HTMLTextAreaElement) || field.readOnly) return false;
   const { value, type, selectionStart, selectionEnd } = field;
   // A number field has no selection that a script could read, and a dialog selects all of its default.
   if (type === 'number' && !/^\d+$/.test(typed.text)) return false;
-  const next = applyTyped(value, [selectionStart ?? 0, selectionEnd ?? value.length], typed);
+  if (isText && typed.text.trim().includes('\n')) return false;
+  const text = lastKey === 'Enter' && !isText ? `${typed.text}\n` : typed.text;
+  const next = applyTyped(value, [selectionStart ?? 0, selectionEnd ?? value.length], { ...typed, text });
   if (next === null) return false;
   typeInto(field, next.value);
   if (type !== 'number') field.setSelectionRange(next.caret, next.caret);
+  if (lastKey === 'Tab') focusNextControl(field);
   return true;
+}
+
+function focusNextControl(field: HTMLElement): void {
+  const controls = [...(field.closest('dialog')?.querySelectorAll<HTMLElement>('*') ?? [])].filter(
+    (each) => each.tabIndex >= 0 && !each.matches(':disabled') && each.offsetParent !== null,
+  );
+  controls[controls.indexOf(field) + 1]?.focus();
 }

@@ -1,5 +1,5 @@
 import { useEffectEvent, useLayoutEffect, useRef } from 'react';
-import { ignoreSubmitKeys, TextHold } from './held-text.ts';
+import { TextHold } from './held-text.ts';
 
 interface TypedAheadProps {
   /** Called on Esc, Ctrl+K or a click, so that a dialog that is not open yet cannot take the focus later. */
@@ -16,6 +16,12 @@ export function TypedAhead({ onCancel, isOpen = false }: TypedAheadProps) {
     return onCancel !== undefined;
   });
   useLayoutEffect(() => {
+    // Enter and Ctrl+S are meant for a dialog that the user has not seen yet.
+    const ignoreSubmitKeys = (event: KeyboardEvent): void => {
+      if (event.key === 'Enter') hold.skip('Enter');
+      if (event.key === 'Enter' || (event.key === 's' && (event.ctrlKey || event.metaKey)))
+        event.preventDefault();
+    };
     const hold = new TextHold({ within: anchor.current, onKey: ignoreSubmitKeys });
     const listening = new AbortController();
     const options = { capture: true, signal: listening.signal };
@@ -27,7 +33,10 @@ export function TypedAhead({ onCancel, isOpen = false }: TypedAheadProps) {
       if (event.isComposing) return;
       if (event.key === 'k' && (event.ctrlKey || event.metaKey)) abandon();
       else if (event.key === 'Escape' && abandon()) event.stopPropagation();
-      else if (event.key === 'Tab') event.preventDefault();
+      else if (event.key === 'Tab') {
+        event.preventDefault();
+        hold.skip('Tab');
+      }
     };
     // The second press of a double click belongs to the button that opened the dialog.
     const onPress = (event: MouseEvent): void => {
