@@ -70,6 +70,11 @@ export function watchChanges(
     else own.delete(key);
     return hub.nowMs <= write.untilMs ? write : undefined;
   };
+  /** A multi that raises a sequence counter has one audit record for many creates and deletes of its path. */
+  const ownMulti = (path: string): OwnWrite | undefined => {
+    const write = own.get(`multi ${path}`);
+    return write !== undefined && hub.nowMs <= write.untilMs ? write : undefined;
+  };
   /** Since when there is no watch: null if nothing was ever recorded, and undefined while there is one. */
   let pausedMs: number | null | undefined = endOfLastWatch(log);
   let resumedMs = 0;
@@ -104,7 +109,9 @@ export function watchChanges(
       if (op === 'create') owners?.created(each.path);
       const owner = op === 'delete' ? owners?.deleted(each.path, resumedMs, hub.nowMs) : undefined;
       const write =
-        own.size === 0 ? undefined : (takeOwn(key) ?? takeOwn(key.replace(/\d{10}$/, UNKNOWN_COUNTER)));
+        own.size === 0
+          ? undefined
+          : (takeOwn(key) ?? takeOwn(key.replace(/\d{10}$/, UNKNOWN_COUNTER)) ?? ownMulti(each.path));
       if (write !== undefined && write.job === undefined) return;
       if (write !== undefined) jobChanges += 1;
       changesOf(write?.job).add(op, each.path, hub.nowMs, write === undefined ? owner : undefined);

@@ -11,6 +11,7 @@ import { seenEntries } from '../../../../src/history/activity/format/events/seen
 import { SeenChanges } from '../../../../src/history/activity/record/seen-changes.ts';
 import { watchChanges } from '../../../../src/history/activity/record/watch-changes.ts';
 import { EventLog, type LoggedEvent } from '../../../../src/history/activity/store/event-log.ts';
+import { LATE_MS } from '../../../../src/history/activity/store/person-actions.ts';
 import { EnsembleViewModel } from '../../../../src/source/ensemble/views/view-model.ts';
 import type { AuditLog } from '../../../../src/storage/audit/audit-log.ts';
 import { StreamHub } from '../../../../src/stream/hub.ts';
@@ -144,5 +145,48 @@ it('keeps the changes of other clients across a restart, with the time between a
   ]);
   expect(gapEntries(gapsOf(events), 2_000, 3_000)).toMatchObject([
     { told: { fromMs: 1_000, atMs: 500_000 } },
+  ]);
+});
+
+it('credits a job with all creates and deletes of the multi that raises a sequence counter', async () => {
+  const dir = await mkdtemp(join(tmpdir(), 'vivarium-seen-'));
+  onTestFinished(() => rm(dir, { recursive: true }));
+  let nowMs = 1_000;
+  let onWrite: Parameters<AuditLog['followWrites']>[0] = () => {};
+  const [hub, log] = [new StreamHub(() => nowMs), await EventLog.open(dir, () => nowMs)];
+  const viewModel = new EnsembleViewModel({ label: '', embedded: false, pollIntervalMs: 1 }, nowMs);
+  viewModel.client('connected', null, nowMs);
+  const followWrites = (listener: typeof onWrite) => {
+    onWrite = listener;
+    return () => {};
+  };
+  const watch = watchChanges(
+    { hub, status: { viewModel }, audit: { followWrites }, applications: { lastOwned: [] } },
+    log,
+  );
+  const send = (path: string, hasFailed = false) =>
+    onWrite({ op: 'multi', path, job: 'undo', who: 'ann' } as Parameters<typeof onWrite>[0], hasFailed);
+  const step = (path: string) => {
+    for (const change of ['created', 'deleted'] as const)
+      hub.publish({ kind: 'znode', change, path, stat: null });
+  };
+  send('/a/step');
+  send('/refused/step');
+  send('/refused/step', true);
+  send('/late/step');
+  for (const path of ['/a/step', '/a/step', '/a/step', '/refused/step']) step(path);
+  nowMs += LATE_MS + 1;
+  step('/late/step');
+  const lines = watch.unlogged().map(({ op, path, count, job }) => `${count} ${op} ${path} ${job?.id}`);
+  watch.close();
+  hub.close();
+  await log.close();
+  expect(lines).toEqual([
+    '1 create /refused/step undefined',
+    '1 delete /refused/step undefined',
+    '1 create /late/step undefined',
+    '1 delete /late/step undefined',
+    '3 create /a/step undo',
+    '3 delete /a/step undo',
   ]);
 });
