@@ -68,6 +68,7 @@ type OutcomeCount =
   | SkipCount
   | 'failed'
   | 'changedSince'
+  | 'keptParents'
   | 'inDoubt'
   | 'undoFull'
   | 'counterSteps'

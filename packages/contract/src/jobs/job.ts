@@ -95,7 +95,8 @@ export type JobPlan = Static<typeof jobPlan>;
  *
  * Every job that writes carries out a plan, whose rows /api/jobs/plan returns. A znode that has changed since the plan
  * is left alone, and counts as `changedSince`. Except in a clean-up it also counts as `failed`, and is a `failed` item
- * whose `detail` is BADVERSION, RECREATED, NODEEXISTS, NONODE, NOTEMPTY or PARENT_CHANGED.
+ * whose `detail` is BADVERSION, RECREATED, NODEEXISTS, NONODE, NOTEMPTY or PARENT_CHANGED. Its ancestors, which then
+ * cannot be deleted, count as `keptParents` and are `kept` items; an import or a restore has them as `notWritten`.
  *
  * A write whose reply was lost, and whose result the job could not find afterwards, is also counted and listed as
  * `inDoubt`. So is a znode between whose value and ACL the job has stopped. The undo has a step for each.

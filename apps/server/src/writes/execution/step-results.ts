@@ -77,6 +77,17 @@ export class StepResults {
     job.advance(1);
   }
 
+  /** Counts a znode that stays only because a descendant has changed since the plan. */
+  keepParent(path: string): void {
+    if (mayPrune(this.#job.spec)) {
+      this.spare(path);
+      return;
+    }
+    this.#job.add('keptParents');
+    this.#job.item('kept', path, { detail: 'pruneParent' });
+    this.#job.advance(1);
+  }
+
   /** Lists the writes that an import has not reached, because it has stopped. */
   async listUnreached(steps: AsyncIterable<PlannedStep>): Promise<void> {
     const reached = this.#reached;

@@ -73,6 +73,8 @@ export class StepRunner {
   readonly #closed = new Map<string, Obstacle>();
   /** Znodes that keep a child because its delete failed. */
   readonly #occupied = new Set<string>();
+  /** Znodes that keep a child because another client has changed it or one of its descendants. */
+  readonly #aboveChanged = new Set<string>();
   /** The changes of an undo that a quota has refused in this batch; null during their second attempt. */
   #overQuota: ChangeStep[] | null = [];
   /** Znodes that the check of their subtree has read, until their deletes take them. */
@@ -311,6 +313,13 @@ export class StepRunner {
     if (isUndoOverQuota && step.op === 'change' && !isAtomic(step) && this.#overQuota !== null) {
       this.#overQuota.push(step);
       return;
+    }
+    if (step.op === 'delete' && obstacle.is === 'changed') {
+      this.#aboveChanged.add(parentOf(step.path));
+      if (obstacle.code === 'NOTEMPTY' && this.#aboveChanged.has(step.path)) {
+        this.#outcome.keepParent(step.path);
+        return;
+      }
     }
     // An import that does not overwrite asks only that the znode exists.
     if (isCheck(step) && current !== null && !overwrites(this.#job.spec))

@@ -133,6 +133,29 @@ describe('recursive delete', () => {
     expect(wrong.json<Fault>().code).toBe('SUBTREE_CHANGED');
   });
 
+  it('counts the untouched ancestors of changed znodes as kept parents', async () => {
+    await grow('/busy', 3, 2);
+    const counted = await plan('/busy');
+    onRequest = beforeNth(OpCode.delete, 1, async () => {
+      await other.setData('/busy/b0/n0', 'new');
+      await other.create('/busy/b1/late');
+    });
+    const job = await asker.run('/api/bulk/delete', {
+      plan: counted.id,
+      digest: counted.digest,
+      typedName: 'busy',
+    });
+    expect(job.fault?.code).toBe('PARTLY_DONE');
+    expect(Object.fromEntries(job.counts)).toEqual({
+      deleted: 6,
+      gone: 0,
+      failed: 2,
+      changedSince: 2,
+      keptParents: 2,
+    });
+    expect(await other.getAllChildrenNumber('/busy')).toBe(4);
+  });
+
   it('stops when it is cancelled, and can be undone as far as it went', async () => {
     await grow('/half', 2, WRITES_AT_ONCE);
     const counted = await plan('/half');

@@ -40,6 +40,8 @@ export const en = {
   'count.inDoubt': 'possibly written',
   'count.changedSince': 'skipped (changed since the preview)',
   'count.changedLater': 'skipped (changed later)',
+  'count.changedFirst': 'changed since the preview',
+  'count.keptParents': 'parents kept',
   'count.refused': 'cannot be written',
   'count.differing': 'different, not overwritten',
   'count.undoFull': 'skipped (undo record is full)',
@@ -67,5 +69,5 @@ export const en = {
   'count.countersDue': 'sequence counters to restore',
   'count.countersRestored': 'sequence counters restored',
   'count.countersLost': 'sequence counters not restored',
-  'count.counterSteps': 'sequence numbers skipped',
+  'count.counterSteps': 'increments to restore sequence counters',
 };

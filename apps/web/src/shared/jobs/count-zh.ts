@@ -40,6 +40,8 @@ export const zh = {
   'count.inDoubt': '可能已写入',
   'count.changedSince': '预览后有变化，未改动',
   'count.changedLater': '此后有变化，未改动',
+  'count.changedFirst': '预览后有变化',
+  'count.keptParents': '个父节点已保留',
   'count.refused': '无法写入',
   'count.differing': '内容不同，不覆盖',
   'count.undoFull': '未处理（撤销记录已满）',
@@ -67,5 +69,5 @@ export const zh = {
   'count.countersDue': '个顺序计数器待恢复',
   'count.countersRestored': '个顺序计数器已恢复',
   'count.countersLost': '个顺序计数器不予恢复',
-  'count.counterSteps': '个序号已跳过',
+  'count.counterSteps': '次递增，用于恢复顺序计数器',
 };

@@ -100,6 +100,10 @@ export const en = {
   'says.unlisted': ({ n }) => `The job could not process ${plural(n, 'znode', 'znodes')}.`,
   'says.changed': ({ n }) =>
     `${plural(n, 'znode has', 'znodes have')} changed since the preview and ${Number(n) === 1 ? 'was' : 'were'} skipped.`,
+  'says.noneDeleted': ({ n }) =>
+    `${plural(n, 'znode has', 'znodes have')} changed since the preview, so nothing was deleted.`,
+  'says.noneMoved': ({ n }) =>
+    `${plural(n, 'znode has', 'znodes have')} changed since the preview, so nothing was moved.`,
   'says.changedLater': ({ n }) =>
     `${plural(n, 'znode has', 'znodes have')} changed again since that write and ${Number(n) === 1 ? 'was' : 'were'} skipped.`,
   'loss.quotas': ({ n }) => `The move will lose ${plural(n, 'quota', 'quotas')}:`,
@@ -410,7 +414,8 @@ export const en = {
   'one.countersDue': 'sequence counter to restore',
   'one.countersRestored': 'sequence counter restored',
   'one.countersLost': 'sequence counter not restored',
-  'one.counterSteps': 'sequence number skipped',
+  'one.counterSteps': 'increment to restore a sequence counter',
+  'one.keptParents': 'parent kept',
   'one.withoutAcl': 'without its ACL',
   'one.replacements': 'replacement',
   'one.container': 'container',

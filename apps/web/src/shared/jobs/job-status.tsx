@@ -12,7 +12,7 @@ import { JobCounts } from './job-counts.tsx';
 import { countersOf, isHeld, isQueued, stateKey, stateLevel } from './job-labels.ts';
 import { PlanFacts } from './job-plan.tsx';
 import css from './jobs.module.css';
-import { isRejectedTransaction, resultCounts } from './outcome.ts';
+import { isRejectedTransaction, isSubtreeKept, resultCounts } from './outcome.ts';
 import { isPreview, sumOf } from './plan-counts.ts';
 import { PlanView } from './plan-view.tsx';
 import { useUndoState } from './use-job.ts';
@@ -62,6 +62,14 @@ function waitingKey(job: JobView): 'says.held' | 'says.queued' | 'says.waiting' 
   return isQueued(job) ? 'says.queued' : 'says.waiting';
 }
 
+function changedKey(job: JobView): `says.${'changed' | 'changedLater' | 'noneDeleted' | 'noneMoved'}` {
+  if (job.kind === 'undo') return 'says.changedLater';
+  if (!isSubtreeKept(job)) return 'says.changed';
+  return job.kind === 'move' && sumOf(job.counts, 'copied', 'same') === 0
+    ? 'says.noneMoved'
+    : 'says.noneDeleted';
+}
+
 /** Says what a job has done so far, and what it has left and why. */
 function Outcome({ job }: { readonly job: JobView }) {
   const t = useJobTexts();
@@ -69,7 +77,7 @@ function Outcome({ job }: { readonly job: JobView }) {
   if (isPreview(job.kind) && job.state !== 'failed') return <JobCounts counts={counts} />;
   if (isRejectedTransaction(job) && job.items > 0) return <p className="caution">{t('edit.rejected')}</p>;
   const isOver = job.endedAtMs !== null;
-  const changed = isOver ? sumOf(counts, 'changedSince', 'changedLater') : 0;
+  const changed = isOver ? sumOf(job.counts, 'changedSince') : 0;
   const left = isOver ? sumOf(counts, 'failed', 'missed', 'undoFull') : 0;
   const lostCount = sumOf(counts, 'undoLost');
   const isExplained =
@@ -91,11 +99,7 @@ function Outcome({ job }: { readonly job: JobView }) {
         </p>
       ) : null}
       {job.isAtMost ? <p className="caution">{t('says.atMost')}</p> : null}
-      {changed === 0 ? null : (
-        <p className="caution">
-          {t(job.kind === 'undo' ? 'says.changedLater' : 'says.changed', { n: changed })}
-        </p>
-      )}
+      {changed === 0 ? null : <p className="caution">{t(changedKey(job), { n: changed })}</p>}
       {left === 0 ? null : (
         <p className="caution">{t(job.items > 0 ? 'says.partial' : 'says.unlisted', { n: left })}</p>
       )}

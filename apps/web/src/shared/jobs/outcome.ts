@@ -4,14 +4,23 @@ import { type Counts, isCount, sumOf } from './plan-counts.ts';
 
 /**
  * Returns a job's counts with each znode in one of them. Except in a clean-up, the server counts a changed znode as
- * failed too. An undo has no preview, so its changed znodes get a name of their own.
+ * failed too. An undo has no preview, so its changed znodes get a name of their own. So do those that have kept a
+ * whole subtree from being deleted, because the job has skipped more than them.
  */
-export function resultCounts({ kind, counts }: JobView): Counts {
+export function resultCounts(job: JobView): Counts {
+  const { kind, counts } = job;
   const twice = kind === 'cleanup' ? 0 : sumOf(counts, 'changedSince');
   return counts.map(([name, n]) => {
     if (isCount(name, 'failed')) return [name, Math.max(0, n - twice)];
+    if (isCount(name, 'changedSince') && isSubtreeKept(job)) return ['changedFirst', n];
     return [isCount(name, 'changedSince') && kind === 'undo' ? 'changedLater' : name, n];
   });
+}
+
+/** Whether a delete or a move has met changed znodes and deleted nothing. */
+export function isSubtreeKept({ kind, counts, endedAtMs }: JobView): boolean {
+  const isChecked = endedAtMs !== null && (kind === 'delete' || kind === 'move');
+  return isChecked && sumOf(counts, 'changedSince') > 0 && sumOf(counts, 'deleted', 'inDoubt') === 0;
 }
 
 /** Whether an item is a znode that the job left alone because somebody had changed it. */

@@ -38,7 +38,7 @@ export const hasPlan = (kind: JobKind): boolean => isPreview(kind) || !isReadOnl
 export type Counts = JobView['counts'];
 
 /** The server's names, and those that the page gives to some counts for display. */
-type PageCountName = CountName | 'differing' | 'refused' | 'changedLater';
+type PageCountName = CountName | 'differing' | 'refused' | 'changedLater' | 'changedFirst';
 
 /** Whether `name` is one of `names`. A job's own names are plain strings, because other releases store jobs too. */
 export function isCount(name: string, ...names: readonly PageCountName[]): boolean {
