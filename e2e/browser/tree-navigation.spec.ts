@@ -117,3 +117,24 @@ test('a click cancels a dialog that is still loading, and gets the keys @ci', as
   await expect(searchField(page)).toHaveValue('host');
   await expect(page.getByRole('dialog')).toHaveCount(0);
 });
+
+test('Back shows the open znode again after siblings were added before it', async ({
+  page,
+  vivarium,
+  other,
+}) => {
+  const create = (count: number, nameOf: (nth: number) => number) =>
+    Promise.all(
+      Array.from({ length: count }, (_, nth) => other.create(`/n/h${String(nameOf(nth)).padStart(5, '0')}`)),
+    );
+  await create(1_500, (nth) => nth * 10);
+  await vivarium.open(page, treeUrl('/n/h07000'));
+  await expect(row(page, '/n/h07000')).toBeInViewport();
+  await pressOn(page.getByRole('navigation').first().getByRole('link', { name: /^Health/ }));
+  await expect(row(page, '/n/h07000')).toHaveCount(0);
+  await create(200, (nth) => nth * 30 + 1_005);
+  await page.goBack();
+  await expect(row(page, '/n/h07000')).toHaveAttribute('aria-setsize', '1702');
+  await expect(page.getByRole('tree')).not.toContainText('Loading');
+  await expect(row(page, '/n/h07000')).toBeInViewport();
+});

@@ -49,6 +49,7 @@ export function useTreeWindow(options: TreeWindowOptions): TreeWindow {
     ...{ box: list, lines, rowPx, isLinked },
     staysAtTop: true,
     getCursor: () => cursorAt,
+    openAt: cursorAt,
     store,
     isFilling: (place) => isPlaceLoading(place, lines, rows),
   });
@@ -58,9 +59,19 @@ export function useTreeWindow(options: TreeWindowOptions): TreeWindow {
   // A row is revealed until it has been in view once. A linked one then stays in view while the page around it loads.
   const target = JSON.stringify([cursor, viewPx > 0]);
   const seen = useRef({ target: '', isInView: false });
+  // After a return, the lists are read again, which can move a pinned row to its place among its siblings.
+  const isHeld = isRestored && isLinked && stored.open !== undefined;
+  // `top` lags behind a scroll.
+  const isScrolledTo = (): boolean => {
+    const from = cursorAt - Math.floor((list.current?.scrollTop ?? 0) / rowPx);
+    return from >= 0 && from <= pageRows + 1;
+  };
   const revealCursor = useEffectEvent((): void => {
     const isFollowed = seen.current.target === target;
-    if (cursorAt < 0 || isRestored || (isFollowed && !(isLinked && seen.current.isInView))) return;
+    const isDue = isRestored
+      ? isHeld && seen.current.isInView && !isScrolledTo()
+      : !isFollowed || (isLinked && seen.current.isInView);
+    if (cursorAt < 0 || !isDue) return;
     // After a jump, show the rows on both sides.
     const beyond =
       Math.abs(cursorAt - top) > 2 * pageRows + 2 ? Math.sign(cursorAt - top) * (pageRows >> 1) : 0;
@@ -73,7 +84,7 @@ export function useTreeWindow(options: TreeWindowOptions): TreeWindow {
   // biome-ignore lint/correctness/useExhaustiveDependencies: these move the row, whereas scrolling must not trigger it.
   useEffect(() => revealCursor(), [target, cursorAt, rows.length, viewPx]);
   useEffect(() => {
-    const isInView = cursorAt >= top && cursorAt <= top + pageRows + 1;
+    const isInView = isHeld ? isScrolledTo() : cursorAt >= top && cursorAt <= top + pageRows + 1;
     const isSeen = isInView || isRestored || seen.current.target === target;
     seen.current = { target: isSeen ? target : '', isInView };
   });

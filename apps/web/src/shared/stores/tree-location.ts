@@ -6,6 +6,8 @@ import type { TreeSearch } from '../url/tree-search.ts';
 export interface Place {
   readonly at: number;
   readonly keys: readonly string[];
+  /** The open znode if it was in view: its key, its distance from the first row, and the number of rows that fit. */
+  readonly open?: { readonly key: string; readonly from: number; readonly fit: number };
 }
 
 interface TreePlace extends Place {

@@ -82,21 +82,29 @@ export function measureShift<Row>(
   return box?.matches(':hover') ? shift : cursor.to - cursor.from;
 }
 
-export function describePlace<Row>(lines: Lines<Row>, at: number): Place {
+/** @param openAt the index of a row that a return keeps in view, if it is in view now */
+export function describePlace<Row>(lines: Lines<Row>, at: number, fit = 0, openAt = -1): Place {
   const first = Array.from({ length: PLACE_ROWS }, (_, nth) => lines.at(at + nth));
   const loaded = first.findIndex((line) => line?.row === undefined);
-  return { at, keys: first.slice(0, loaded < 0 ? undefined : loaded).map((line) => line?.key ?? '') };
+  const keys = first.slice(0, loaded < 0 ? undefined : loaded).map((line) => line?.key ?? '');
+  const key = fit > 0 && openAt >= at && openAt <= at + fit ? lines.at(openAt)?.key : undefined;
+  return key === undefined ? { at, keys } : { at, keys, open: { key, from: openAt - at, fit } };
 }
 
 /** Returns the index at which a list shows the rows of an earlier place; null if it knows none of them. */
-export function findPlace<Row>({ keys }: Place, lines: Lines<Row>): number | null {
+export function findPlace<Row>({ keys, open }: Place, lines: Lines<Row>): number | null {
   const moves = keys.flatMap((key, from) => {
     const index = lines.indexOf(key);
     const to = index >= 0 ? index : lines.placeOf?.(key);
     return to === undefined ? [] : [{ from, to }];
   });
   const [anchor] = withoutReordered(moves, moves);
-  return anchor === undefined ? null : Math.max(0, anchor.to - anchor.from);
+  if (anchor === undefined) return null;
+  const at = Math.max(0, anchor.to - anchor.from);
+  if (open === undefined) return at;
+  // New rows above the open znode may have pushed it out of the view.
+  const openAt = lines.indexOf(open.key);
+  return openAt - at > Math.max(open.from, open.fit - 1) ? openAt - open.from : at;
 }
 
 /** Keeps the rows that have passed the fewest others, so that the view does not follow one that sorts elsewhere now. */

@@ -28,6 +28,8 @@ interface PlacedRowsOptions<Row> extends Omit<RowWindowOptions, 'count' | 'shift
   /** Whether the user did not choose that row in this list, so that a pointer that rests on the list does not hold it. */
   readonly isLinked?: boolean;
   readonly store?: PlaceStore | undefined;
+  /** The index of the open znode. If it was in view when the list was left, it is in view on the return. */
+  readonly openAt?: number;
   /** Whether rows are still coming that the stored place depends on. */
   readonly isFilling?: (place: Place) => boolean;
   readonly onReturn?: (at: number) => void;
@@ -98,7 +100,9 @@ export function usePlacedRows<Row>(options: PlacedRowsOptions<Row>): PlacedRows 
     return () => listening.abort();
   }, [box, awaited]);
   const place =
-    store === undefined || awaited !== null ? null : JSON.stringify([describePlace(lines, top), store.slot]);
+    store === undefined || awaited !== null
+      ? null
+      : JSON.stringify([describePlace(lines, top, fit, options.openAt), store.slot]);
   const save = useEffectEvent((text: string) => store?.set(JSON.parse(text)[0]));
   useEffect(() => (place === null ? undefined : save(place)), [place]);
   return {
