@@ -277,6 +277,24 @@ test('text typed into any loading tab is shown for copying, and is never a short
   await expect(editor(page)).toHaveText('INFOgh');
 });
 
+test('text typed into a value that has arrived before the stream is not lost @ci', async ({
+  page,
+  vivarium,
+  other,
+}) => {
+  await other.create('/early', 'one=1');
+  const ticket = Promise.withResolvers<void>();
+  await page.route(/\/ticket$/, (route) => ticket.promise.then(() => route.continue()));
+  await vivarium.open(page, treeUrl('/early'));
+  await expect(editor(page)).toContainText('one=1');
+  await page.mouse.click(1_000, 500);
+  await page.keyboard.type('g');
+  ticket.resolve();
+  await expect(editor(page)).toBeFocused();
+  await page.keyboard.type('h');
+  await expect(editor(page)).toHaveText('one=1gh');
+});
+
 /** Opens a znode whose reads are held, and moves the focus to its frame. */
 async function enterLoading(page: Page, path: string): Promise<() => void> {
   const release = await holdReads(page, path);

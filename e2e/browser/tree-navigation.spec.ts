@@ -95,7 +95,10 @@ test('Tab and Enter in a dialog that is still loading never join two texts @ci',
   };
   for (const key of ['Tab', 'Enter']) {
     await typeAhead(['a', key, 'b']);
-    await expect(page.getByTestId('toast')).toContainText(/was not added: a\sb/);
+    await page.keyboard.press('c');
+    await expect(dialog.getByRole('textbox', { name: /^This text was not added/ })).toHaveValue('a\nbc');
+    await page.keyboard.press('Escape');
+    await expect(page.getByTestId('toast')).toContainText(/was not added: a\sbc/);
     await expect(dialog.getByLabel('Name')).toHaveValue('');
   }
   await typeAhead(['a', 'Tab']);
@@ -130,7 +133,12 @@ test('Back shows the open znode again after siblings were added before it', asyn
   await create(1_500, (nth) => nth * 10);
   await vivarium.open(page, treeUrl('/n/h07000'));
   await expect(row(page, '/n/h07000')).toBeInViewport();
-  await pressOn(page.getByRole('navigation').first().getByRole('link', { name: /^Health/ }));
+  await pressOn(
+    page
+      .getByRole('navigation')
+      .first()
+      .getByRole('link', { name: /^Health/ }),
+  );
   await expect(row(page, '/n/h07000')).toHaveCount(0);
   await create(200, (nth) => nth * 30 + 1_005);
   await page.goBack();

@@ -4,8 +4,10 @@ import { lineBreakOf } from '@vivarium/values';
 import { useLayoutEffect } from 'react';
 import { flushSync } from 'react-dom';
 import { displayPath } from '../../../shared/path.ts';
+import { sourceHas } from '../../../shared/source.ts';
 import { createStore, useStore } from '../../../shared/store.ts';
 import { drafts } from '../../../shared/stores/drafts.ts';
+import { useStream } from '../../../shared/stores/stream-store.ts';
 import { TextHold } from '../../../shared/ui/keyboard/held-text.ts';
 import { whenInputPauses } from '../../../shared/ui/keyboard/input-pause.ts';
 import { applyTyped } from '../../../shared/ui/keyboard/typed-text.ts';
@@ -61,13 +63,32 @@ function onKey(event: KeyboardEvent, hold: TextHold): void {
 /** Passes the held text to the editor once the pane shows `path` in full, or else says that it was not added. */
 export function useValueTyping(path: string, isLoading: boolean): void {
   const held = useStore(current, (state) => state);
+  // A value can arrive before the stream says whether the user may write. Until then, its field takes no text.
+  const isConnecting = useStream(({ link }) => link.state === 'connecting') && sourceHas('writes');
+  useLayoutEffect(() => (isConnecting ? holdClickedValues(path) : undefined), [path, isConnecting]);
   useLayoutEffect(() => {
-    if (held?.path !== path || held.isNavigating || isLoading) return;
+    if (held?.path !== path || held.isNavigating || isLoading || isConnecting) return;
     // The microtask runs after this render and before the next key.
     queueMicrotask(() => whenInputPauses(() => deliver(held)));
-  }, [held, path, isLoading]);
+  }, [held, path, isLoading, isConnecting]);
   // The user has left the znode without a click, as with Back.
   useLayoutEffect(() => () => void (current.get()?.path === path && current.get()?.hold.end()), [path]);
+}
+
+/** Takes the clicks into the editor and the table's values, until the returned function is called. */
+function holdClickedValues(path: string): () => void {
+  const listening = new AbortController();
+  const onPress = (event: MouseEvent): void => {
+    const field = (event.target as Element).closest('#editor, .cm-editor, [data-sheet] [data-value]');
+    if (field === null) return;
+    event.preventDefault();
+    event.stopPropagation();
+    if (event.type === 'mousedown')
+      holdForValue(path, field.matches('[data-value]') ? null : { x: event.clientX, y: event.clientY });
+  };
+  for (const type of ['mousedown', 'click'] as const)
+    addEventListener(type, onPress, { capture: true, signal: listening.signal });
+  return () => listening.abort();
 }
 
 type Editor = NonNullable<ReturnType<typeof openEditor.get>>;

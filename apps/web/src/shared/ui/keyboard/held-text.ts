@@ -135,7 +135,28 @@ export class TextHold {
   /** Ends the hold, and types its text into the field that has the focus once the present render is done. */
   passOn(): void {
     const typed = this.take();
-    if (typed.isEdit) queueMicrotask(() => typeIntoFocused(typed, this.#skipped) || this.offer(typed));
+    if (typed.isEdit) queueMicrotask(() => typeIntoFocused(typed, this.#skipped) || this.#keep(typed));
+  }
+
+  /** Shows a text that has no known place in the open dialog, where it takes the rest of what is being typed. */
+  #keep(typed: TypedText): void {
+    const within = document.activeElement?.closest('dialog');
+    if (!within || typed.text.trim() === '') {
+      this.offer(typed);
+      return;
+    }
+    const onKey = (event: KeyboardEvent): void => {
+      if (event.key !== 'Escape') return;
+      event.preventDefault();
+      event.stopPropagation();
+      hold.end();
+    };
+    const hold = new TextHold({ subject: this.#subject, within, onKey });
+    hold.field.value = typed.text;
+    hold.#typed = typed;
+    hold.#skipped = this.#skipped;
+    hold.refuse();
+    hold.focus();
   }
 
   /** Shows a text that was not added, for copying. */
