@@ -1,4 +1,4 @@
-import { keepPreviousData, type MouseEvent, type UseQueryResult, useQuery } from '@tanstack/react-query';
+import { keepPreviousData, type UseQueryResult, useQuery } from '@tanstack/react-query';
 import {
   LISTING_MAX,
   LISTING_PAGE,
@@ -8,7 +8,7 @@ import {
   type NodeView,
 } from '@vivarium/contract';
 import { RefreshCw } from 'lucide-react';
-import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react';
+import { type MouseEvent, type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react';
 import { listingRowsQuery } from '../../../shared/api/children.ts';
 import { faultOf } from '../../../shared/http/fault.ts';
 import { formatAge } from '../../../shared/i18n/format.ts';
