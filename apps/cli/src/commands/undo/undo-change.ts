@@ -17,7 +17,7 @@ import { followJob, itemsOf } from '../../client/follow-job.ts';
 import { undoCommand } from '../../client/undo-command.ts';
 import { lockedLine, whileUnlocked } from '../../client/unlock.ts';
 import type { FlagValues } from '../../flags/flag.ts';
-import { differenceOf, endingOf, type ReportRow, rowLines } from '../import/import-report.ts';
+import { differenceOf, endingOf, type ReportRow, rowLines, whyLeftOut } from '../import/import-report.ts';
 import type { UNDOING_FLAGS } from './command.ts';
 import { previewNotes, previewRows } from './undo-preview.ts';
 
@@ -129,11 +129,14 @@ async function reportJob(api: CommandApi, job: JobView, { print, notify }: UndoO
   const { state, fault, undo } = job;
   const items = await itemsOf(api, job);
   const hasChanged = countOf(job, 'changedSince') > 0;
-  const rows = items.flatMap((item): ReportRow[] =>
-    hasChanged && item.what === 'failed' && CHANGED_SINCE_CODES.includes(item.detail)
-      ? [{ op: 'skip', path: item.path, warnings: [], reason: 'changed since' }]
-      : differenceOf(item),
-  );
+  const rows = items.flatMap((item): ReportRow[] => {
+    const { what, path, detail } = item;
+    if (hasChanged && what === 'failed' && CHANGED_SINCE_CODES.includes(detail))
+      return [{ op: 'skip', path, warnings: [], reason: 'changed since' }];
+    if (hasChanged && what === 'kept' && detail === 'pruneParent')
+      return [{ op: 'keep', path, warnings: [], reason: whyLeftOut(item) }];
+    return differenceOf(item);
+  });
   const undone = countOf(job, 'undone');
   print(`Undid ${plural(undone, 'write')}.`);
   for (const line of rows.flatMap(rowLines)) print(line);
