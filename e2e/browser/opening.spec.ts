@@ -244,7 +244,8 @@ test('text typed into any loading tab is shown for copying, and is never a short
   vivarium,
   other,
 }) => {
-  for (const path of ['/far', '/far/away', '/far/away/leaf']) await other.create(path, 'INFO');
+  for (const path of ['/far', '/far/away']) await other.create(path, 'INFO');
+  await other.create('/far/away/leaf', textOf('leaf'));
   const copy = page.getByRole('textbox', { name: /^This text was not added/ });
   const clickAndType = async (release: () => void, loaded: string): Promise<void> => {
     await page.mouse.click(1_000, 500);
@@ -254,6 +255,7 @@ test('text typed into any loading tab is shown for copying, and is never a short
     await page.keyboard.type('gh');
     await expect(copy).toHaveValue('high');
     await page.keyboard.press('Escape');
+    await expect(page.locator('[data-held-text]')).toHaveCount(0);
   };
   let release = await holdReads(page, '/o');
   await pressOn(row(page, '/o'));
@@ -271,10 +273,7 @@ test('text typed into any loading tab is shown for copying, and is never a short
   release = await holdReads(page, '/far/away/leaf');
   await vivarium.open(page, treeUrl('/far/away/leaf'));
   await expect(page.getByText('Loading znode…')).toBeVisible();
-  await page.mouse.click(1_000, 500);
-  await page.keyboard.type('gh');
-  release();
-  await expect(editor(page)).toHaveText('INFOgh');
+  await clickAndType(release, 'value of leaf');
 });
 
 test('text typed into a value that has arrived before the stream is not lost @ci', async ({

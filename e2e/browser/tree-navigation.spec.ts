@@ -101,6 +101,9 @@ test('Tab and Enter in a dialog that is still loading never join two texts @ci',
     await expect(page.getByTestId('toast')).toContainText(/was not added: a\sbc/);
     await expect(dialog.getByLabel('Name')).toHaveValue('');
   }
+  await typeAhead(['a', 'Tab', 'Tab']);
+  await expect(dialog.getByRole('textbox', { name: /^This text was not added/ })).toHaveValue('a');
+  await page.keyboard.press('Escape');
   await typeAhead(['a', 'Tab']);
   await page.keyboard.press('b');
   await expect(dialog.getByLabel('Name')).toHaveValue('a');

@@ -2,6 +2,7 @@ import { useQueryClient } from '@tanstack/react-query';
 import { LISTING_PAGE, type StatView } from '@vivarium/contract';
 import { listingQuery } from '../../shared/api/children.ts';
 import type { Row } from '../../shared/stores/loaded-node.ts';
+import { streamStore } from '../../shared/stores/stream-store.ts';
 import { useTree } from '../../shared/stores/tree-context.ts';
 import { useIsPhone } from '../../shared/ui/layout/use-is-phone.ts';
 import type { PopupPosition } from '../../shared/ui/overlays/popup.tsx';
@@ -61,7 +62,8 @@ export function useTreeDispatch(
     const navigation = go({ tab: 'data', pane: 'node' }, true);
     // The next keys are meant for the editor, also if it is not there yet.
     const path = steppedTo.get() ?? cursor;
-    if (openEditor.get()?.path === path && !isPhone) document.getElementById('editor')?.focus();
+    const isReady = openEditor.get()?.path === path && streamStore.get().link.state !== 'connecting';
+    if (isReady && !isPhone) document.getElementById('editor')?.focus();
     else holdForValue(path, undefined, navigation);
   };
   return (next) => {

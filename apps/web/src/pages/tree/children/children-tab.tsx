@@ -49,18 +49,18 @@ export function ChildrenTab({ node }: { readonly node: NodeView }) {
   // The first children by name answer no other sort, and no filter.
   const isRequested = Object.keys(filterOf(search)).length > 0 || (search.by ?? search.desc) !== undefined;
   const listing = state.listing?.isPartial && isRequested ? undefined : state.listing;
-  const isListed = error === null && listing?.state === 'ready';
+  const isLoading = error === null && (listing === undefined || listing.state === 'reading');
   // A click is meant for a cell that is not there yet.
   const onMouseDown = (event: MouseEvent): void => {
     const isOnControl = (event.target as Element).closest('a, button, dialog, input, label') !== null;
-    if (isListed || error !== null || isOnControl) return;
+    if (!isLoading || isOnControl || matchMedia('(pointer: coarse)').matches) return;
     event.preventDefault();
     holdForValue(path, null);
   };
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: the keyboard cannot aim at a cell before it is there.
     <div className={css.part} data-testid="children" onMouseDown={onMouseDown}>
-      {isListed ? (
+      {error === null && listing?.state === 'ready' ? (
         <Listed path={path} listing={listing} state={state} inUse={inUse} onUse={setInUse} />
       ) : (
         <>

@@ -28,6 +28,8 @@ interface ValueHold {
 }
 
 const current = createStore<ValueHold | null>(null);
+/** The last hold that has found no place, and may still be taking keys. */
+let refused: ValueHold | undefined;
 
 /** Takes the focus and the keys for the editor of a znode that is not there yet. */
 export function holdForValue(path: string, point?: Point | null, navigation?: Promise<void>): void {
@@ -58,6 +60,7 @@ function onKey(event: KeyboardEvent, hold: TextHold): void {
   if (event.key !== 'Escape') return;
   event.stopPropagation();
   leaveEditor();
+  hold.end();
 }
 
 /** Passes the held text to the editor once the pane shows `path` in full, or else says that it was not added. */
@@ -72,7 +75,12 @@ export function useValueTyping(path: string, isLoading: boolean): void {
     queueMicrotask(() => whenInputPauses(() => deliver(held)));
   }, [held, path, isLoading, isConnecting]);
   // The user has left the znode without a click, as with Back.
-  useLayoutEffect(() => () => void (current.get()?.path === path && current.get()?.hold.end()), [path]);
+  useLayoutEffect(
+    () => () => {
+      for (const each of [current.get(), refused]) if (each?.path === path) each.hold.end();
+    },
+    [path],
+  );
 }
 
 /** Takes the clicks into the editor and the table's values, until the returned function is called. */
@@ -80,7 +88,7 @@ function holdClickedValues(path: string): () => void {
   const listening = new AbortController();
   const onPress = (event: MouseEvent): void => {
     const field = (event.target as Element).closest('#editor, .cm-editor, [data-sheet] [data-value]');
-    if (field === null) return;
+    if (field === null || event.button !== 0 || event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();
     event.stopPropagation();
     if (event.type === 'mousedown')
@@ -104,7 +112,10 @@ function deliver(held: ValueHold): void {
   const wantsReview = hold.field.readOnly;
   // After a click that has reached no field, the next letters would otherwise be shortcuts.
   if (!hold.typed.isEdit && (editor !== null || point === undefined)) passFocus(held, editor);
-  else if (editor === null || !passText(held, editor)) hold.refuse();
+  else if (editor === null || !passText(held, editor)) {
+    refused = held;
+    hold.refuse();
+  }
   if (wantsReview && hold.hasEnded && drafts.get(path) !== undefined) saveRequest.set('review');
 }
 

@@ -108,7 +108,10 @@ export class TextHold {
   }
 
   /** Notes a key that must not act yet. What follows it begins a new line, and after Tab belongs to an unknown field. */
-  skip(key: 'Enter' | 'Tab'): void {
+  skip(key: 'Enter' | 'Tab', isBackward = false): void {
+    // Only a single Tab is repeated in the loaded dialog.
+    if (key === 'Tab' && (isBackward || this.#skipped === 'Tab'))
+      this.#typed = { ...this.#typed, place: 'unknown' };
     if (this.#skipped !== 'Tab') this.#skipped = key;
     if (key === 'Tab') this.#typed = { ...this.#typed, nextPlace: 'unknown' };
   }

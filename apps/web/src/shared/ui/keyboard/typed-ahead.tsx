@@ -35,7 +35,7 @@ export function TypedAhead({ onCancel, isOpen = false }: TypedAheadProps) {
       else if (event.key === 'Escape' && abandon()) event.stopPropagation();
       else if (event.key === 'Tab') {
         event.preventDefault();
-        hold.skip('Tab');
+        hold.skip('Tab', event.shiftKey);
       }
     };
     // The second press of a double click belongs to the button that opened the dialog.
