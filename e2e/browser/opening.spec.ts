@@ -257,8 +257,9 @@ test('text typed into any loading tab is shown for copying, and is never a short
     await page.keyboard.press('Escape');
     await expect(page.locator('[data-held-text]')).toHaveCount(0);
   };
+  await other.setData('/o', textOf('o'));
   let release = await holdReads(page, '/o');
-  await pressOn(row(page, '/o'));
+  await vivarium.open(page, treeUrl('/o', '&tab=children'));
   await expect(page.getByText('Loading znode…')).toBeVisible();
   await clickAndType(release, 'Name');
 
